@@ -267,6 +267,24 @@ impl<T: Copy> EventQueue<T> {
         Some(Time(at))
     }
 
+    /// Returns the due time of the earliest entry, if that is known without a search to be in
+    /// [`Lane::Transit`].
+    #[doc(hidden)]
+    #[inline]
+    pub fn peek_message(&self) -> Option<Time> {
+        let message = self.lanes[Lane::Transit as usize].first()?;
+        (message.at < self.others_from).then_some(Time(message.at))
+    }
+
+    /// Removes and returns the item that [`EventQueue::peek_message`] just found. Panics if that
+    /// returned `None`.
+    #[doc(hidden)]
+    #[inline]
+    pub fn pop_peeked_message(&mut self) -> T {
+        self.len -= 1;
+        self.lanes[Lane::Transit as usize].pop_front().expect("a message was found").item
+    }
+
     /// Removes and returns the earliest entry.
     #[inline]
     pub fn pop(&mut self) -> Option<(Time, T)> {

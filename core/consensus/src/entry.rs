@@ -138,6 +138,22 @@ impl<C> Entries<C> {
         Self(Repr::One(entry))
     }
 
+    /// Returns the number of entries.
+    #[inline]
+    pub fn len(&self) -> usize {
+        match self.0 {
+            Repr::Empty => 0,
+            Repr::One(_) => 1,
+            Repr::Many { from, to, .. } => (to - from) as usize,
+        }
+    }
+
+    /// Returns whether there are no entries.
+    #[inline]
+    pub fn is_empty(&self) -> bool {
+        matches!(self.0, Repr::Empty)
+    }
+
     fn shared(shared: Arc<[Entry<C>]>, content: Content) -> Self {
         match u32::try_from(shared.len()).expect("logs are shorter than four billion entries") {
             0 => Self::empty(),

@@ -414,6 +414,20 @@ pub trait Protocol: Clone + Debug + 'static {
     /// Makes `write` durable in `storage`; the host calls it when its disk has done so.
     fn write(storage: &mut Self::Storage, write: Self::Write);
 
+    /// Performs `write` like [`Self::write`] without moving it, on a storage that is rarely read,
+    /// and leaves a write that owns nothing. Returns `false` and changes nothing if it cannot.
+    #[doc(hidden)]
+    fn write_in_place(_storage: &mut Self::Storage, _write: &mut Self::Write) -> bool {
+        false
+    }
+
+    /// Returns a message that owns nothing, which a host can swap for one that it takes out of an
+    /// effect. That costs less than moving the whole effect.
+    #[doc(hidden)]
+    fn placeholder_message() -> Option<Self::Message> {
+        None
+    }
+
     /// Returns a summary of `storage`: its term and the bounds of its log.
     fn stored(storage: &Self::Storage) -> StorageSummary;
 

@@ -326,6 +326,27 @@ impl<C: Clone> Log<C> {
         self.append_several(previous, entries)
     }
 
+    /// Takes `entries` and appends them like [`Self::append`], but copies none that are commands
+    /// of the last term. The log gets many short runs, so this suits one that is rarely read.
+    #[inline(never)]
+    pub(crate) fn append_shared(&mut self, previous: Index, entries: &mut Entries<C>) {
+        let commands_term = match entries.as_single() {
+            Some(Entry { term, payload: Payload::Command { .. } }) => Some(*term),
+            _ => entries.commands_term(),
+        };
+        // An empty log has no run for its last term yet.
+        if previous != self.last_index
+            || commands_term != Some(self.last_term())
+            || self.runs.is_empty()
+        {
+            self.append_general(previous, std::mem::take(entries));
+            return;
+        }
+
+        self.last_index = previous.plus(entries.len());
+        self.runs.push((previous.next(), Run::Shared(std::mem::take(entries))));
+    }
+
     /// Appends `entries` like [`Self::append`], with a fast path for the commands of the last term
     /// that a follower gets when it catches up.
     #[inline(never)]
@@ -505,7 +526,19 @@ mod tests {
                     };
                     list.push(Entry { term, payload });
                 }
-                log.append(previous, Entries::from_slice(&list[previous.0 as usize + 1..]));
+                let added = &list[previous.0 as usize + 1..];
+                let are_commands =
+                    added.iter().all(|entry| entry.term == term && entry.command().is_some());
+                let mut entries = if are_commands && added.len() > 1 && rng.below(2) == 0 {
+                    Entries::from_commands(term, added.iter().cloned())
+                } else {
+                    Entries::from_slice(added)
+                };
+                if rng.below(2) == 0 {
+                    log.append(previous, entries);
+                } else {
+                    log.append_shared(previous, &mut entries);
+                }
             }
 
             let base = log.base_index();

@@ -342,6 +342,18 @@ impl<C: Value, S: Value> Protocol for Raft<C, S> {
         storage.write(write);
     }
 
+    #[cfg_attr(inline_hot_paths, inline(always))]
+    fn write_in_place(storage: &mut Storage<C, S>, write: &mut Write<C, S>) -> bool {
+        let Write::Append { previous, entries } = write else { return false };
+        storage.log.append_shared(*previous, entries);
+        true
+    }
+
+    #[inline]
+    fn placeholder_message() -> Option<Message<C, S>> {
+        Some(Message::TimeoutNow { term: Term(0) })
+    }
+
     fn stored(storage: &Storage<C, S>) -> StorageSummary {
         StorageSummary {
             term: storage.current_term,

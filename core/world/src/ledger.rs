@@ -76,6 +76,21 @@ impl Ledger {
         self.unfenced = true;
     }
 
+    /// Returns whether reports of outdated attempts are refused.
+    pub(crate) fn is_fenced(&self) -> bool {
+        !self.unfenced
+    }
+
+    /// Makes the next clones cheap, by letting them share the older task records.
+    pub(crate) fn share_old_records(&mut self) {
+        self.records.share_old();
+    }
+
+    /// Returns the highest term in which an applied entry was proposed.
+    pub(crate) fn term(&self) -> Term {
+        self.term
+    }
+
     /// Records the term of the next entry, and returns whether an entry of a later term was applied
     /// before it.
     ///

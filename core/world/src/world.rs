@@ -265,11 +265,12 @@ impl World {
     /// test that the checker notices.
     #[doc(hidden)]
     pub fn disable_fencing(&mut self) {
+        self.control_plane.catch_up_ledgers();
+        self.control_plane.ledger_mut().disable_fencing();
         for control in &mut self.control_plane.nodes {
             control.ledger.disable_fencing();
         }
         if let Some(plane) = &mut self.control_plane.replicated {
-            plane.ledger.disable_fencing();
             Arc::make_mut(&mut plane.initial_ledger).disable_fencing();
         }
     }
@@ -502,8 +503,32 @@ impl World {
 
     fn run_steps(&mut self, until: Time, max_steps: u64, sink: &mut AnySink<'_>) -> u64 {
         if self.scripts.is_some() {
-            return self.run_metered(until, max_steps, sink);
+            self.run_metered(until, max_steps, sink)
+        } else if self.control_plane.is_replicated() {
+            self.run_replicated_steps(until, max_steps, sink)
+        } else {
+            self.run_general_steps(until, max_steps, sink)
         }
+    }
+
+    /// Runs like [`Self::run_general_steps`], with a shortcut for messages.
+    #[inline(never)]
+    fn run_replicated_steps(&mut self, until: Time, max_steps: u64, sink: &mut AnySink<'_>) -> u64 {
+        let start = self.timeline.steps;
+        let end = self.timeline.steps.saturating_add(max_steps);
+        while self.timeline.steps < end {
+            if !self.deliver_next_message(until, sink)
+                && self.run_general_steps(until, 1, sink) == 0
+            {
+                break;
+            }
+        }
+        self.timeline.steps - start
+    }
+
+    /// Takes at most `max_steps` steps of any kind up to `until`, and returns their number.
+    #[inline(never)]
+    fn run_general_steps(&mut self, until: Time, max_steps: u64, sink: &mut AnySink<'_>) -> u64 {
         let start = self.timeline.steps;
         let end = self.timeline.steps.saturating_add(max_steps);
         while self.timeline.steps < end && self.step_until(until, sink) {}
@@ -538,6 +563,32 @@ impl World {
         }
         self.timeline.now = at;
         self.on_timer(timer, sink);
+        true
+    }
+
+    /// Takes the next step if it is only the arrival of a message, as most steps in a replicated
+    /// system are. Returns whether it did.
+    #[cfg_attr(inline_hot_paths, inline(always))]
+    fn deliver_next_message(&mut self, until: Time, sink: &mut AnySink<'_>) -> bool {
+        let queue = &self.timeline.event_queue;
+        let Some(at) = queue.peek_message() else { return false };
+        let may_be_quiescent = queue.len() == self.timeline.periodic_timers;
+        if at > until
+            || at >= self.stats.next_usage_sample_at
+            || may_be_quiescent
+            || self.must_decide()
+        {
+            return false;
+        }
+
+        let timer = self.timeline.event_queue.pop_peeked_message();
+        self.timeline.steps += 1;
+        self.timeline.now = at;
+        match timer {
+            Timer::Packet(slot) => self.on_packet(slot, sink),
+            Timer::Deliver(slot) => self.on_message_due(slot, sink),
+            _ => unreachable!("only messages are in transit"),
+        }
         true
     }
 

@@ -78,19 +78,25 @@ impl<T> SliceQueue<T> {
         self.items.push(item());
     }
 
-    /// Inserts `item` before the items at the back that satisfy `is_later`, if that is cheap: they
-    /// are few, and the vector is neither short nor full. Returns whether it did.
+    /// Inserts `item` before the items at the back that satisfy `is_later`, if that is cheap: the
+    /// vector is not full, and they are none, or few in a long vector. Returns whether it did.
     #[cfg_attr(inline_hot_paths, inline(always))]
     pub fn try_insert_near_back(&mut self, item: T, is_later: impl Fn(&T) -> bool) -> bool
     where
         T: Copy,
     {
+        if self.items.len() == self.items.capacity() {
+            return false;
+        }
+        if self.items.last().is_some_and(|last| !is_later(last)) {
+            self.items.push(item);
+            return true;
+        }
+
         // The scan must end within the window, and at the last popped item at the latest.
         let Some(window_start) = self.items.len().checked_sub(NEAR_BACK) else { return false };
         let barrier = (window_start + 1).max(self.popped_count) - 1;
-        if self.items.get(barrier).is_none_or(&is_later)
-            || self.items.len() == self.items.capacity()
-        {
+        if self.items.get(barrier).is_none_or(&is_later) {
             return false;
         }
         self.items.push(item);

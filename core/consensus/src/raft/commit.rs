@@ -105,6 +105,14 @@ impl<C: Value, S: Value> Raft<C, S> {
         if !out.keeps_all_effects() {
             self.last_applied = last;
         }
+        if out.omits_commands_up_to(last)
+            && self.last_applied < last
+            && self.membership_index <= self.last_applied
+        {
+            self.last_applied = last;
+            return out.apply(last.next(), Entries::empty());
+        }
+
         while self.last_applied < last {
             let first = self.last_applied.next();
             // `shared_entries` may stop early, at the end of the chunk that holds `first`.

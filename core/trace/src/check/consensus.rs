@@ -29,6 +29,17 @@ struct EntryDigest {
     hash: u64,
 }
 
+impl EntryDigest {
+    /// Returns the digest of an entry with the hash `payload`. `link` is 1 more than the previous
+    /// entry's term, or 0 if that term is unknown after the log was cut.
+    #[inline]
+    fn linked(term: Term, payload: u64, link: u64) -> Self {
+        // A payload's hash may be a small number, so the link is spread over all bits. The
+        // multiplier is 2^64 divided by the golden ratio.
+        Self { term, hash: payload.wrapping_add(link.wrapping_mul(0x9e37_79b9_7f4a_7c15)) }
+    }
+}
+
 /// The state of a replica at its last check.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Hash)]
 struct ReplicaSnapshot {
@@ -277,27 +288,39 @@ impl LogChecker {
         last: Index,
     ) -> Result<(), Index> {
         let mut index = from.max(Index(last.0.saturating_sub(ENTRIES_MAX as u64)));
-        let mut previous = replica.entry_term(index);
+        let link_after = |index| replica.entry_term(index).map_or(0, |term| term.0.wrapping_add(1));
+        let mut link = link_after(index);
         while index < last {
             let first = index.next();
-            for (term, payload) in replica.entry_digests(first, last) {
+            let records = replica.entry_digests(first, last).map(|(term, payload)| {
                 index = index.next();
-                // Two logs must also agree on the previous entry, whose term may be unknown after
-                // the log was cut.
-                let entry_digest =
-                    EntryDigest { term, hash: hash_of(&(payload, previous.replace(term))) };
-                match self.entries.last() {
-                    Some(&(last, _)) if last >= index => {
-                        self.compare(index, entry_digest, last.since(index) as usize)?
+                let link = std::mem::replace(&mut link, term.0.wrapping_add(1));
+                (index, EntryDigest::linked(term, payload, link))
+            });
+
+            match self.entries.last() {
+                Some(&(newest, _)) if newest >= first => {
+                    // As long as no index has two terms, the records are consecutive.
+                    let count = newest.since(first) as usize + 1;
+                    let mut position = self.entries.len().wrapping_sub(count);
+                    for record in records {
+                        if self.entries.get(position) != Some(&record) {
+                            self.search_and_compare(record)?;
+                        }
+                        position = position.wrapping_add(1);
                     }
-                    _ => self.entries.push((index, entry_digest)),
+                }
+                _ => {
+                    for record in records {
+                        self.entries.push(record);
+                    }
                 }
             }
 
             let is_missing = index < first;
             if is_missing {
                 index = first;
-                previous = replica.entry_term(index);
+                link = link_after(index);
             }
         }
 
@@ -307,31 +330,12 @@ impl LogChecker {
         Ok(())
     }
 
-    /// Compares an entry with the recorded one of the same index and term, or records it. As long
-    /// as no index has two terms, the recorded entry is `offset_from_end` positions before the
-    /// last.
-    #[inline]
-    fn compare(
-        &mut self,
-        index: Index,
-        entry_digest: EntryDigest,
-        offset_from_end: usize,
-    ) -> Result<(), Index> {
-        if self
-            .entries
-            .len()
-            .checked_sub(offset_from_end + 1)
-            .and_then(|position| self.entries.get(position))
-            == Some(&(index, entry_digest))
-        {
-            Ok(())
-        } else {
-            self.search_and_compare(index, entry_digest)
-        }
-    }
-
+    /// Compares an entry with the recorded one of the same index and term, or records it.
     #[cold]
-    fn search_and_compare(&mut self, index: Index, entry_digest: EntryDigest) -> Result<(), Index> {
+    fn search_and_compare(
+        &mut self,
+        (index, entry_digest): (Index, EntryDigest),
+    ) -> Result<(), Index> {
         match self
             .entries
             .binary_search_by_key(&(index, entry_digest.term), |(at, other)| (*at, other.term))
@@ -354,23 +358,28 @@ impl LogChecker {
         let mut index = self.committed_first.max(status.base.next()).max(before.next());
         while index <= status.commit {
             let first = index;
-            for (term, hash) in replica.entry_digests(first, status.commit) {
-                let entry_digest = EntryDigest { term, hash };
-                let position = (index.0 - self.committed_first.0) as usize;
-                match self.committed.get(position) {
-                    Some(other) if *other != entry_digest => return Err(index),
-                    Some(_) => {}
-                    None => {
-                        // A snapshot took this replica beyond every log seen so far, so restart
-                        // the record here.
-                        if position > self.committed.len() {
-                            self.committed.truncate(0);
-                            self.committed_first = index;
-                        }
-                        self.committed.push(entry_digest);
-                        self.committed_in = status.term;
-                    }
+            let mut digests = replica
+                .entry_digests(first, status.commit)
+                .map(|(term, hash)| EntryDigest { term, hash });
+
+            let position = (index.0 - self.committed_first.0) as usize;
+            let recorded = self.committed[..].get(position..).unwrap_or_default();
+            for (other, entry_digest) in recorded.iter().zip(&mut digests) {
+                if *other != entry_digest {
+                    return Err(index);
                 }
+                index = index.next();
+            }
+
+            for entry_digest in digests {
+                // A snapshot took this replica beyond every log seen so far, so restart the record
+                // here.
+                if index == first && position > self.committed.len() {
+                    self.committed.truncate(0);
+                    self.committed_first = index;
+                }
+                self.committed.push(entry_digest);
+                self.committed_in = status.term;
                 index = index.next();
             }
 
@@ -475,6 +484,11 @@ mod tests {
             (2, replica(2, 2, true, &log, 3)),
         ];
         assert_eq!(last_violation(&states), None);
+    }
+
+    #[test]
+    fn a_small_payload_hash_does_not_hide_another_previous_term() {
+        assert_ne!(EntryDigest::linked(Term(3), 6, 2), EntryDigest::linked(Term(3), 5, 3));
     }
 
     #[test]

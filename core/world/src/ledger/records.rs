@@ -3,7 +3,8 @@
 //!
 //! A replica takes a snapshot after a fixed number of log entries, however many tasks are open.
 //! Deep copies would make the cost of a run quadratic in its load. The newest records (in most
-//! runs, all of them) are not shared, so that changing one needs no reference count check.
+//! runs without snapshots, all of them) are not shared, so that changing one needs no reference
+//! count check.
 
 use super::command::{TaskRecord, UNRECORDED_TASK};
 use std::hash::{Hash, Hasher};
@@ -76,7 +77,7 @@ impl Records {
     #[cfg_attr(inline_hot_paths, inline(always))]
     pub fn push(&mut self, record: TaskRecord) {
         if self.recent.len() > RECENT_MAX {
-            self.share();
+            self.share(RECENT_MAX);
         }
         self.recent.push(record);
     }
@@ -102,8 +103,13 @@ impl Records {
         self.forget_while(next.saturating_sub(end.0 as usize), can_forget);
         // Records that follow a gap are added by `entry`, which shares none.
         if self.recent.len() > RECENT_MAX {
-            self.share();
+            self.share(RECENT_MAX);
         }
+    }
+
+    /// Shares all but the newest records, so that a clone copies few.
+    pub fn share_old(&mut self) {
+        self.share(2 * CHUNK);
     }
 
     pub fn iter(&self) -> impl Iterator<Item = (TaskId, &TaskRecord)> {
@@ -132,9 +138,11 @@ impl Records {
         self.locate(task).map(|(chunk, index)| &mut Arc::make_mut(&mut self.chunks[chunk])[index])
     }
 
+    /// Moves the oldest recent records into shared chunks, until at most `max` are left. `max` must
+    /// be at least `CHUNK`.
     #[cold]
-    fn share(&mut self) {
-        while self.recent.len() > RECENT_MAX {
+    fn share(&mut self, max: usize) {
+        while self.recent.len() > max {
             self.chunks.push(Arc::new(std::array::from_fn(|_| {
                 self.recent.pop_front().map_or(UNRECORDED_TASK, |record| *record)
             })));

@@ -13,7 +13,7 @@ use std::hash::Hash;
 use std::mem::discriminant;
 use switchyard_base::clock::Time;
 use switchyard_base::ids::Seq;
-use switchyard_consensus::AnyNote;
+use switchyard_consensus::{AnyNote, raft};
 
 /// The discriminants of [`EventKind::Consensus`], [`EventKind::Protocol`] and
 /// [`EventKind::Resilience`]. Released fingerprints depend on them.
@@ -99,9 +99,15 @@ impl Fingerprint {
     #[cfg_attr(inline_hot_paths, inline(always))]
     pub fn hash_note(&mut self, note: &AnyNote) {
         match note {
-            AnyNote::Raft(reason) => fold!(self: CONSENSUS, reason),
+            AnyNote::Raft(reason) => self.hash_raft_note(reason),
             other => fold!(self: PROTOCOL, other),
         }
+    }
+
+    /// Hashes the event kind for a note of Raft, like [`Self::hash_note`].
+    #[cfg_attr(inline_hot_paths, inline(always))]
+    pub fn hash_raft_note(&mut self, reason: &raft::Why) {
+        fold!(self: CONSENSUS, reason);
     }
 
     #[cfg_attr(inline_hot_paths, inline(always))]

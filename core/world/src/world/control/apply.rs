@@ -27,6 +27,9 @@ use switchyard_trace::trace::{AnySink, DecisionReason, EventKind, Rule, Site};
 /// again.
 const REFUSED_RETRY: Duration = Duration::from_millis(20);
 
+/// The maximum number of boxes that are kept for later proposals. Further ones are freed.
+const SPARE_REASONS_MAX: usize = 64;
+
 impl Replica {
     /// Returns the request that proposes all drafts not yet passed to the protocol, and the cause
     /// of the first one.
@@ -58,6 +61,11 @@ impl World {
         sink: &mut AnySink<'_>,
     ) {
         let entries = &entries[..];
+        if self.control_plane.nodes[control.index()].ledger.is_deferred() {
+            self.control_plane.catch_up_ledger(control);
+        }
+        self.control_plane.prepare_latest_ledger(control, first, entries.len());
+
         let replayed = if self.setup.has_calls {
             0
         } else {
@@ -122,22 +130,16 @@ impl World {
         sink: &mut AnySink<'_>,
     ) {
         let serving = self.control_plane.nodes[control.index()].serving;
-        let mut context = ProposalContext::default();
-        if let Some(mut reason) = self.control_plane.record_first_apply(index, term) {
+        let mut reason = self.control_plane.record_first_apply(index, term);
+        if let Some(reason) = &mut reason {
             let mut outcome = outcome;
             if let Some(plane) = &mut self.control_plane.replicated {
                 // The probe is a client that writes periodically to measure the protocol's costs.
                 if let Some(probe) = &mut plane.probe {
                     probe.costs.commands += 1;
                 }
-                // If a disk lost acknowledged writes, a task may be recorded a second time. Report
-                // it only once.
-                if matches!(command, Command::Submit { .. }) && plane.ledger.is_recorded(command) {
-                    outcome = Outcome::Ignored;
-                }
-                if !plane.ledger.is_duplicate_report(command) {
-                    plane.ledger.apply_client_command(stamp, index, command);
-                }
+                let nodes = &self.control_plane.nodes;
+                outcome = plane.latest_ledger.record(nodes, (index, stamp), command, outcome);
             }
 
             // The context is completed in its box, because a local copy would be taken apart.
@@ -147,17 +149,19 @@ impl World {
             if sink.is_enabled {
                 let inherited = DecisionReason { rule: Rule::Inherited, among: 0 };
                 reason.context.decision_reason.get_or_insert(inherited);
-                self.timeline.decisions.restore_candidates(reason.candidates);
-                self.timeline.decisions.placement = reason.decision;
+                self.timeline.decisions.restore_candidates(std::mem::take(&mut reason.candidates));
+                if reason.decision.is_some() || self.timeline.decisions.placement.is_some() {
+                    self.timeline.decisions.placement = reason.decision.take();
+                }
             }
-            context = reason.context;
-            cause = self.report_command(control, command, outcome, context, sink).or(cause);
+            cause = self.report_command(control, command, outcome, reason.context, sink).or(cause);
         }
 
         if serving {
             if let Command::Write { .. } = command {
                 self.control_plane.record_write_answered((index, term));
             }
+            let context = reason.as_ref().map(|reason| reason.context).unwrap_or_default();
             self.act_on_command(control, command, outcome, context, cause, sink);
             if let (Command::Assign { task, node }, Outcome::Ignored) = (*command, outcome) {
                 self.undo_assignment(control, task, node, cause, sink);
@@ -168,6 +172,9 @@ impl World {
                 Outcome::Busy => {}
                 _ => self.acknowledge(control, command, cause, sink),
             }
+        }
+        if let Some(reason) = reason {
+            self.control_plane.recycle_reason(reason);
         }
     }
 
@@ -301,7 +308,7 @@ impl ControlPlane {
         let is_first_apply = self.is_first_apply(index);
         let Some(plane) = &mut self.replicated else { return };
         if is_first_apply {
-            plane.reorder_window.cover(index, task, &plane.ledger, tasks);
+            plane.reorder_window.cover(index, task, plane.latest_ledger.get(&self.nodes), tasks);
         }
         self.nodes[control.index()].ledger.forget_before(plane.reorder_window.start(index, task));
     }
@@ -329,6 +336,16 @@ impl ControlPlane {
         Some(first.map(|(_, reason)| reason).unwrap_or_default())
     }
 
+    /// Keeps the box of a used `reason` for a later proposal.
+    #[inline]
+    fn recycle_reason(&mut self, reason: Box<ProposalReason>) {
+        if let Some(plane) = &mut self.replicated
+            && plane.spare_reasons.len() < SPARE_REASONS_MAX
+        {
+            plane.spare_reasons.push(reason);
+        }
+    }
+
     /// Queues `command` as a draft, which is proposed after all other events of this instant.
     #[inline(never)]
     pub fn queue_proposal(
@@ -338,11 +355,14 @@ impl ControlPlane {
         context: ProposalContext,
         decisions: &mut Decisions,
     ) {
-        let reason = Box::new(ProposalReason {
-            context,
-            candidates: decisions.take_candidates(),
-            decision: decisions.placement.take(),
-        });
+        let spare = self.replicated.as_mut().and_then(|plane| plane.spare_reasons.pop());
+        let mut reason = spare.unwrap_or_default();
+        reason.context = context;
+        reason.candidates = decisions.take_candidates();
+        if reason.decision.is_some() || decisions.placement.is_some() {
+            reason.decision = decisions.placement.take();
+        }
+
         let node = &mut self.nodes[control.index()];
         if !node.serving {
             return;
@@ -356,7 +376,8 @@ impl ControlPlane {
     }
 
     /// Files the reason for the draft `id` under the `position` that it has got in the log.
-    #[inline(never)]
+    #[cfg_attr(inline_request_paths, inline(always))]
+    #[cfg_attr(not(inline_request_paths), inline(never))]
     pub fn on_proposed(&mut self, control: ReplicaId, id: RequestId, position: (Index, Term)) {
         if let Some(plane) = &mut self.replicated
             && let Some(replica) = &mut self.nodes[control.index()].replica

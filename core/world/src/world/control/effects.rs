@@ -26,7 +26,7 @@ use switchyard_base::event_queue::EventRank;
 use switchyard_base::ids::{ReplicaId, Seq};
 use switchyard_consensus::{
     Effect, Host, Hosted, Index, IntoAny, Member, Outbox, Protocol, ProtocolParams as _,
-    Reason as _, Refusal, Request, Response,
+    Reason as _, Refusal, Request, Response, Role, Term,
 };
 use switchyard_trace::trace::{AnySink, Site};
 
@@ -57,15 +57,23 @@ impl Host<Process> for Step<'_, '_> {
         P: Member<Any = Process, Command = Command, Snapshot = Arc<Ledger>>,
     {
         let Self { world, control, cause, sink } = self;
-        let Some(Hosted { replica, out }) = world.control_plane.nodes[control.index()].hosted()
-        else {
-            return;
+        let node = &mut world.control_plane.nodes[control.index()];
+        let deferred_to = match &world.control_plane.replicated {
+            Some(plane) if node.ledger.is_deferred() => plane.last_applied,
+            _ => Index::ZERO,
         };
+        let Some(Hosted { replica, out }) = node.hosted() else { return };
+
         let mut out = out.take().unwrap_or_default();
+        // The first node to apply an entry reports it, so only older entries can be deferred.
+        out.omit_commands_up_to(deferred_to);
         // A note is the reason for a decision, which only the trace needs.
         out.keep_notes(sink.is_enabled);
         handler(replica, &mut out);
-        world.finish_step(control, out, cause, sink);
+
+        let status = replica.status();
+        let led_term = (status.role == Role::Leader).then_some(status.term);
+        world.finish_step(control, out, led_term, cause, sink);
     }
 }
 
@@ -113,15 +121,17 @@ impl World {
     }
 
     /// Performs the effects that a handler has left, and checks the invariants.
-    #[inline(never)]
+    #[cfg_attr(inline_request_paths, inline(always))]
+    #[cfg_attr(not(inline_request_paths), inline(never))]
     fn finish_step<P: Member + LedgerProtocol>(
         &mut self,
         control: ReplicaId,
         mut out: Box<Outbox<P>>,
+        led_term: Option<Term>,
         cause: Option<Seq>,
         sink: &mut AnySink<'_>,
     ) {
-        self.process_outbox(control, &mut out, cause, sink);
+        self.process_outbox(control, &mut out, led_term, cause, sink);
 
         let Some((plane, hosted)) = self
             .control_plane
@@ -139,9 +149,12 @@ impl World {
             probe.on_role(control, replica.status(), self.timeline.now);
         }
 
-        let has_recovered = plane.recovering.contains(control) && !replica.is_recovering();
+        let has_recovered = !plane.recovering.is_empty()
+            && plane.recovering.contains(control)
+            && !replica.is_recovering();
         if let Err(violation) = plane.checker.check_replica(control, replica) {
             self.stats.report_violation(violation, cause, &mut self.timeline, sink);
+            self.control_plane.catch_up_ledgers();
         }
         if has_recovered {
             self.control_plane.update_availability(
@@ -154,12 +167,14 @@ impl World {
 
     /// Performs the effects in `out` and empties it. Trace notes and timers take effect at once.
     /// The others wait until all earlier writes are durable, except for messages and refusals that
-    /// need not wait for the disk.
-    #[inline]
+    /// need not wait for the disk. `led_term` is the term that the replica now leads, if any.
+    #[cfg_attr(inline_request_paths, inline(always))]
+    #[cfg_attr(not(inline_request_paths), inline)]
     pub(super) fn process_outbox<P: LedgerProtocol>(
         &mut self,
         control: ReplicaId,
         out: &mut Outbox<P>,
+        led_term: Option<Term>,
         mut cause: Option<Seq>,
         sink: &mut AnySink<'_>,
     ) {
@@ -175,12 +190,8 @@ impl World {
                 // Skip a note that adds nothing to the messages around it.
                 Effect::Note(ref note) if !note.is_news() => {}
                 Effect::Note(ref note) => {
-                    let event = self.timeline.emit_note(
-                        sink,
-                        Site::Control(control),
-                        cause,
-                        &P::any_note(*note),
-                    );
+                    let event =
+                        self.timeline.emit_note::<P>(sink, Site::Control(control), cause, note);
                     let causes_later_effects = note.leads_on();
                     if causes_later_effects {
                         cause = Some(event);
@@ -208,7 +219,7 @@ impl World {
             }
         }
 
-        if node.must_step_down(control) {
+        if node.must_step_down(control, led_term) {
             self.step_down(control, cause, sink);
             node = &mut self.control_plane.nodes[control.index()];
         }
@@ -268,7 +279,8 @@ impl World {
 
     /// Handles the responses in `out`. Must run before [`World::execute_effects`], so that a
     /// proposal's log position is known before its entry is applied.
-    #[inline]
+    #[cfg_attr(inline_request_paths, inline(always))]
+    #[cfg_attr(not(inline_request_paths), inline)]
     fn handle_responses<P: Protocol>(
         &mut self,
         control: ReplicaId,
@@ -326,7 +338,8 @@ impl World {
 
     /// Drains `out` and performs its effects, except notes, timers and responses, which were
     /// handled earlier.
-    #[inline]
+    #[cfg_attr(inline_request_paths, inline(always))]
+    #[cfg_attr(not(inline_request_paths), inline)]
     fn execute_effects<P: LedgerProtocol>(
         &mut self,
         control: ReplicaId,
@@ -346,19 +359,20 @@ impl World {
                     cause,
                     sink,
                 ),
+                Effect::Apply { first, ref entries } if entries.is_empty() => {
+                    self.control_plane.defer_entries(control, first.previous())
+                }
                 Effect::Apply { first, ref mut entries } => {
                     self.apply_entries(control, first, &std::mem::take(entries), cause, sink)
                 }
                 Effect::Lead { term } => self.start_serving(control, term, cause, sink),
                 Effect::Restore { .. } => {
                     if let Effect::Restore { index, state } = take_effect(effect) {
-                        self.control_plane.nodes[control.index()].restore(index, &state);
+                        self.install_snapshot(control, index, state);
                     }
                 }
                 Effect::TakeSnapshot { index } => {
-                    snapshot = self.control_plane.nodes[control.index()]
-                        .snapshot_request(index)
-                        .or(snapshot);
+                    snapshot = self.snapshot_request(control, index).or(snapshot);
                 }
                 Effect::Respond(_)
                 | Effect::Note(_)
@@ -382,7 +396,14 @@ impl World {
         let replica = replica.expect("only a replica has effects");
         // Wrapping the write in the enum of all protocols would copy it three times.
         match replica.disk.sound_storage().and_then(P::storage_in) {
-            Some(storage) => P::write(storage, take_write(effect)),
+            Some(storage) => {
+                if let Effect::Persist(write) = effect
+                    && P::write_in_place(storage, write)
+                {
+                    return;
+                }
+                P::write(storage, take_write(effect))
+            }
             None => replica.disk.write(P::any_write(take_write(effect))),
         }
     }
@@ -464,6 +485,11 @@ fn is_transfer_refusal<P: Protocol>(effect: &Effect<P>) -> bool {
 /// Moves the message out of `effect`, which must be an [`Effect::Send`].
 #[cfg_attr(inline_hot_paths, inline(always))]
 fn take_message<P: LedgerProtocol>(effect: &mut Effect<P>) -> PacketContent {
+    if let Effect::Send { message, .. } = effect
+        && let Some(placeholder) = P::placeholder_message()
+    {
+        return PacketContent::Protocol(P::any_message(std::mem::replace(message, placeholder)));
+    }
     match take_effect(effect) {
         Effect::Send { message, .. } => PacketContent::Protocol(P::any_message(message)),
         other => unexpected(other),

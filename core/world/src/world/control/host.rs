@@ -9,8 +9,10 @@ use crate::view::{DiskMetrics, ProtocolView};
 use crate::world::World;
 use crate::world::clients::probe::Probe;
 use crate::world::control::call_gaps::ReorderWindow;
+use crate::world::control::latest_ledger::LatestLedger;
 use crate::world::control::membership::MembershipOperator;
 use crate::world::control::node::{ControlNode, ProposalReason};
+use crate::world::control::node_ledger::Checkpoint;
 use crate::world::control::plane::ControlPlane;
 use crate::world::network::link::Network;
 use crate::world::scheduler::dispatcher::Dispatcher;
@@ -65,11 +67,16 @@ pub(in crate::world) struct ReplicatedPlane {
     /// The ledger before the first entry.
     pub initial_ledger: Arc<Ledger>,
     /// The most up-to-date ledger, which has every entry that any node has applied.
-    pub ledger: Ledger,
+    pub latest_ledger: LatestLedger,
+    /// The snapshot that any node took last, from which a follower may replay its deferred entries.
+    pub latest_checkpoint: Option<Checkpoint>,
     /// The index of the last entry that any node has applied.
     pub last_applied: Index,
     /// The reasons for proposed entries, by index and term, kept until some node applies the entry.
     pub proposal_reasons: AscendingMap<(Index, Term), Box<ProposalReason>>,
+    /// Used boxes for the next reasons, so that a proposal does not allocate.
+    #[allow(clippy::vec_box)]
+    pub spare_reasons: Vec<Box<ProposalReason>>,
     /// The distance by which submissions have overtaken each other, in a run with calls.
     pub reorder_window: ReorderWindow,
     /// The checker of safety invariants, which runs after every step of every replica.
@@ -132,7 +139,7 @@ impl World {
         let task_class_count = self.setup.classes.len();
         let gateway =
             crate::world::clients::gateway::Gateway::new(task_class_count, sessions as usize);
-        let mut initial_ledger = self.control_plane.nodes[0].ledger.clone();
+        let mut initial_ledger = Ledger::clone(&self.control_plane.nodes[0].ledger);
         initial_ledger.reset_sessions(sessions as usize, gateway.session_ids());
         let initial_ledger = Arc::new(initial_ledger);
 
@@ -153,10 +160,12 @@ impl World {
             seed,
             is_first_leader_nominated: false,
             initial_membership: Membership { voters, ..Membership::default() },
-            ledger: (*initial_ledger).clone(),
+            latest_ledger: LatestLedger::Separate(Box::new(Ledger::clone(&initial_ledger))),
+            latest_checkpoint: None,
             initial_ledger,
             last_applied: Index::ZERO,
             proposal_reasons: AscendingMap::default(),
+            spare_reasons: Vec::new(),
             reorder_window: ReorderWindow::default(),
             checker: LogChecker::default(),
             packets: crate::world::network::datagram::Packets::new(
@@ -226,7 +235,7 @@ impl World {
         let mut out = Outbox::default();
         out.keep_notes(sink.is_enabled);
         self.control_plane.load_replica(control, &mut out);
-        self.process_outbox(control, &mut out, cause, sink);
+        self.process_outbox(control, &mut out, None, cause, sink);
     }
 }
 
@@ -270,15 +279,15 @@ impl ControlPlane {
         let Some(plane) = &self.replicated else { return };
         let params = plane.params;
         let initial = plane.initial_ledger.clone();
-        let node = &mut self.nodes[control.index()];
-        let Some(replica) = &mut node.replica else { return };
+        let mistake = plane.protocol.mistake;
         let membership = if plane.initial_membership.voters.contains(control) {
             plane.initial_membership
         } else {
             Membership::default()
         };
-        node.ledger = (*initial).clone();
-        replica.applied = Index::ZERO;
+
+        self.restore_ledger(control, Index::ZERO, &initial);
+        let Some(replica) = &mut self.nodes[control.index()].replica else { return };
         replica.commit_at_snapshot = Index::ZERO;
         let boot = StartupConfig {
             id: control,
@@ -287,7 +296,7 @@ impl ControlPlane {
             storage: replica.disk.storage.clone(),
         };
         let process = replica.process.insert(Process::start(boot, out));
-        if let Some(injected_bug) = plane.protocol.mistake {
+        if let Some(injected_bug) = mistake {
             process.break_rule(injected_bug);
         }
     }

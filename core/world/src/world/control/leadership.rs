@@ -61,7 +61,12 @@ impl World {
         {
             self.control_plane.prepare_handover(predecessor, self.timeline.now);
         }
+        self.control_plane.catch_up_ledger(control);
         self.control_plane.nodes[control.index()].serving = true;
+        // In a run with calls, the latest ledger forgets other tasks than the nodes do.
+        if !self.setup.has_calls {
+            self.control_plane.share_latest_ledger(control);
+        }
         let is_renewal =
             self.stats.counts.last_leadership.replace((control, term)) == Some((control, term));
         if is_renewal {
@@ -416,9 +421,9 @@ impl ControlNode {
     /// Returns whether this node serves, but no longer leads the term in which it began to serve.
     /// Otherwise a node that is not the primary forgets its reason for not serving.
     #[cfg_attr(inline_hot_paths, inline(always))]
-    pub fn must_step_down(&mut self, control: ReplicaId) -> bool {
+    pub fn must_step_down(&mut self, control: ReplicaId, led_term: Option<Term>) -> bool {
         let Some(replica) = &mut self.replica else { return false };
-        if self.serving && !replica.leads_in(replica.serving_term) {
+        if self.serving && led_term != Some(replica.serving_term) {
             return true;
         }
 

@@ -59,13 +59,20 @@ impl ControlPlane {
     /// Returns the ledger that views show: the only one, or the most up-to-date one.
     #[inline]
     pub fn ledger(&self) -> &Ledger {
-        self.replicated.as_ref().map_or(&self.nodes[0].ledger, |plane| &plane.ledger)
+        match &self.replicated {
+            Some(plane) => plane.latest_ledger.get(&self.nodes),
+            None => &self.nodes[0].ledger,
+        }
     }
 
     /// Returns the ledger of [`Self::ledger`] for a change.
-    #[inline]
+    #[cfg_attr(inline_request_paths, inline(always))]
+    #[cfg_attr(not(inline_request_paths), inline)]
     pub fn ledger_mut(&mut self) -> &mut Ledger {
-        self.replicated.as_mut().map_or(&mut self.nodes[0].ledger, |plane| &mut plane.ledger)
+        match &mut self.replicated {
+            Some(plane) => plane.latest_ledger.get_mut(&mut self.nodes),
+            None => &mut self.nodes[0].ledger,
+        }
     }
 
     /// Returns the node with the highest term among the running nodes that consider themselves

@@ -18,7 +18,7 @@ impl ControlPlane {
             let command = request.command;
             let is_from_client =
                 matches!(command, Command::Submit { .. } | Command::Register { .. });
-            if !is_from_client && !plane.ledger.is_recorded(&command) {
+            if !is_from_client && !self.ledger().is_recorded(&command) {
                 pending.push(command);
             }
         }

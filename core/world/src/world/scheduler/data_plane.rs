@@ -81,7 +81,10 @@ impl ControlPlane {
     /// Returns the separate dispatcher of the data plane, if there is one, with the committed
     /// ledger.
     fn data_plane_and_ledger(&mut self) -> Option<(&mut Dispatcher, &Ledger)> {
-        let ledger = self.replicated.as_ref().map_or(&self.nodes[0].ledger, |plane| &plane.ledger);
+        let ledger = match &self.replicated {
+            Some(plane) => plane.latest_ledger.get(&self.nodes),
+            None => &self.nodes[0].ledger,
+        };
         Some((self.data_plane.as_deref_mut()?, ledger))
     }
 
@@ -252,6 +255,7 @@ impl ControlPlane {
         timeline: &mut Timeline,
     ) {
         stats.counts.last_change_at = timeline.now;
+        self.catch_up_ledgers();
         for control in &mut self.nodes {
             control.dispatcher.readmit(node, &control.ledger);
         }

@@ -19,7 +19,7 @@ impl World {
         }) && !self.network.is_dead(Site::Gateway, Site::Control(target));
         let task_view = |command: &Command| {
             let Command::Submit { task, .. } = *command else { return None };
-            let state = if plane.ledger.is_recorded(command) {
+            let state = if self.control_plane.ledger().is_recorded(command) {
                 BacklogState::Committed
             } else if self.control_plane.is_with_leader(task, &self.tasks) {
                 BacklogState::NotCommitted
