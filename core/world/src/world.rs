@@ -503,32 +503,8 @@ impl World {
 
     fn run_steps(&mut self, until: Time, max_steps: u64, sink: &mut AnySink<'_>) -> u64 {
         if self.scripts.is_some() {
-            self.run_metered(until, max_steps, sink)
-        } else if self.control_plane.is_replicated() {
-            self.run_replicated_steps(until, max_steps, sink)
-        } else {
-            self.run_general_steps(until, max_steps, sink)
+            return self.run_metered(until, max_steps, sink);
         }
-    }
-
-    /// Runs like [`Self::run_general_steps`], with a shortcut for messages.
-    #[inline(never)]
-    fn run_replicated_steps(&mut self, until: Time, max_steps: u64, sink: &mut AnySink<'_>) -> u64 {
-        let start = self.timeline.steps;
-        let end = self.timeline.steps.saturating_add(max_steps);
-        while self.timeline.steps < end {
-            if !self.deliver_next_message(until, sink)
-                && self.run_general_steps(until, 1, sink) == 0
-            {
-                break;
-            }
-        }
-        self.timeline.steps - start
-    }
-
-    /// Takes at most `max_steps` steps of any kind up to `until`, and returns their number.
-    #[inline(never)]
-    fn run_general_steps(&mut self, until: Time, max_steps: u64, sink: &mut AnySink<'_>) -> u64 {
         let start = self.timeline.steps;
         let end = self.timeline.steps.saturating_add(max_steps);
         while self.timeline.steps < end && self.step_until(until, sink) {}
@@ -537,8 +513,13 @@ impl World {
 
     #[cfg_attr(inline_hot_paths, inline(always))]
     fn step_until(&mut self, until: Time, sink: &mut AnySink<'_>) -> bool {
+        let must_decide = self.must_decide();
+        if !must_decide && self.deliver_next_message(until, sink) {
+            return true;
+        }
+
         let next = self.timeline.event_queue.peek();
-        if next != Some(self.timeline.now) && self.must_decide() {
+        if must_decide && next != Some(self.timeline.now) {
             self.timeline.steps += 1;
             self.decide(sink);
             return true;
@@ -548,7 +529,7 @@ impl World {
         if next.is_none_or(|at| at > until) {
             return false;
         }
-        if self.is_quiescent() && !self.must_decide() {
+        if self.is_quiescent() && !must_decide {
             if !self.inputs.expects_input {
                 return false;
             }
@@ -567,17 +548,13 @@ impl World {
     }
 
     /// Takes the next step if it is only the arrival of a message, as most steps in a replicated
-    /// system are. Returns whether it did.
+    /// system are. Returns whether it did. No decision may be pending.
     #[cfg_attr(inline_hot_paths, inline(always))]
     fn deliver_next_message(&mut self, until: Time, sink: &mut AnySink<'_>) -> bool {
         let queue = &self.timeline.event_queue;
         let Some(at) = queue.peek_message() else { return false };
         let may_be_quiescent = queue.len() == self.timeline.periodic_timers;
-        if at > until
-            || at >= self.stats.next_usage_sample_at
-            || may_be_quiescent
-            || self.must_decide()
-        {
+        if at > until || at >= self.stats.next_usage_sample_at || may_be_quiescent {
             return false;
         }
 

@@ -57,7 +57,8 @@ impl ControlPlane {
     }
 
     /// Returns the ledger that views show: the only one, or the most up-to-date one.
-    #[inline]
+    #[cfg_attr(inline_request_paths, inline(always))]
+    #[cfg_attr(not(inline_request_paths), inline)]
     pub fn ledger(&self) -> &Ledger {
         match &self.replicated {
             Some(plane) => plane.latest_ledger.get(&self.nodes),
