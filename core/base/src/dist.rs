@@ -120,6 +120,23 @@ impl Sampler {
             Shape::Skewed(ref skewed) => skewed.sample(rng),
         }
     }
+
+    /// Draws like [`Self::sample`], but inlines only the distributions that most latencies have.
+    #[doc(hidden)]
+    #[cfg_attr(inline_hot_paths, inline(always))]
+    pub fn sample_latency(&self, rng: &mut Rng) -> Duration {
+        match self.0 {
+            _ if !cfg!(inline_hot_paths) => self.sample(rng),
+            Shape::Uniform { low, span } => Duration(low + rng.below(span)),
+            Shape::Fixed(length) => length,
+            _ => self.sample_out_of_line(rng),
+        }
+    }
+
+    #[inline(never)]
+    fn sample_out_of_line(&self, rng: &mut Rng) -> Duration {
+        self.sample(rng)
+    }
 }
 
 impl Skewed {

@@ -118,6 +118,7 @@ impl Resources {
     /// Returns the smaller amount of each resource.
     #[doc(hidden)]
     #[must_use]
+    #[inline]
     pub fn min_of_each(self, other: Self) -> Self {
         Self {
             cpu: self.cpu.min(other.cpu),

@@ -555,6 +555,7 @@ impl World {
         let Some(at) = queue.peek_message() else { return false };
         let may_be_quiescent = queue.len() == self.timeline.periodic_timers;
         if at > until || at >= self.stats.next_usage_sample_at || may_be_quiescent {
+            std::hint::cold_path();
             return false;
         }
 
@@ -562,8 +563,8 @@ impl World {
         self.timeline.steps += 1;
         self.timeline.now = at;
         match timer {
-            Timer::Packet(slot) => self.on_packet(slot, sink),
-            Timer::Deliver(slot) => self.on_message_due(slot, sink),
+            Timer::Packet(slot) => self.on_packet_inline(slot, sink),
+            Timer::Deliver(slot) => self.on_message_due_inline(slot, sink),
             _ => unreachable!("only messages are in transit"),
         }
         true
@@ -571,7 +572,7 @@ impl World {
 
     #[inline]
     fn must_decide(&self) -> bool {
-        self.workers.has_undecided() || self.control_plane.undecided_control().is_some()
+        self.workers.has_undecided() || self.control_plane.has_undecided()
     }
 
     #[inline]

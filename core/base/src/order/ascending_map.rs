@@ -54,6 +54,12 @@ impl<K: Copy + Ord, V> AscendingMap<K, V> {
         self.slots.last().map(|(key, _)| *key)
     }
 
+    /// Returns the entry with the greatest key.
+    #[inline]
+    pub fn last(&self) -> Option<(K, &V)> {
+        self.slots.last().and_then(entry)
+    }
+
     /// Returns the value of `key`.
     pub fn get(&self, key: K) -> Option<&V> {
         let (_, value) = &self.slots[self.index(key).ok()?];
@@ -75,6 +81,17 @@ impl<K: Copy + Ord, V> AscendingMap<K, V> {
             return self.get_mut(key);
         }
         let (_, value) = self.slots.get_mut(0)?;
+        value.as_mut()
+    }
+
+    /// Returns a mutable reference to the value of `key` like [`Self::get_mut`], but faster if it
+    /// is the greatest key.
+    #[cfg_attr(inline_hot_paths, inline(always))]
+    pub fn get_mut_likely_last(&mut self, key: K) -> Option<&mut V> {
+        if !cfg!(inline_hot_paths) || self.last_key() != Some(key) {
+            return self.get_mut(key);
+        }
+        let (_, value) = self.slots.last_mut()?;
         value.as_mut()
     }
 
@@ -151,7 +168,9 @@ impl<K: Copy + Ord, V> AscendingMap<K, V> {
         let (_, value) = self.slots.pop_front()?;
         let value = value.take()?;
         self.len -= 1;
-        self.skip_gaps();
+        if self.starts_with_gap() {
+            self.skip_gaps();
+        }
         Some((key, value))
     }
 
@@ -167,8 +186,14 @@ impl<K: Copy + Ord, V> AscendingMap<K, V> {
     }
 
     #[inline]
+    fn starts_with_gap(&self) -> bool {
+        self.slots.first().is_some_and(|(_, value)| value.is_none())
+    }
+
+    #[cold]
+    #[inline(never)]
     fn skip_gaps(&mut self) {
-        while self.slots.first().is_some_and(|(_, value)| value.is_none()) {
+        while self.starts_with_gap() {
             self.slots.pop_front();
         }
     }
@@ -260,6 +285,8 @@ mod tests {
                 map.iter_from(other).eq(reference.range(other..).map(|(key, value)| (*key, value)))
             );
             assert_eq!(map.get_mut_likely_first(other), reference.get_mut(&other));
+            assert_eq!(map.get_mut_likely_last(key), reference.get_mut(&key));
+            assert_eq!(map.last(), reference.last_key_value().map(|(key, value)| (*key, value)));
             assert_eq!(map.len(), reference.len());
             assert_eq!(map.last_key(), reference.keys().next_back().copied());
             assert_eq!(map.first_key(), reference.keys().next().copied());

@@ -65,6 +65,7 @@ pub struct AnySink<'a> {
     target: Target<'a>,
 }
 
+#[repr(u8)] // an explicit tag is faster to test than a niche-encoded one
 enum Target<'a> {
     /// A fingerprint, which is the only sink in most runs. It can hash an event from its parts, so
     /// that the event is never built.

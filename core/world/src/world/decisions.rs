@@ -19,8 +19,6 @@ pub(super) struct Decisions {
     pub placement: Option<PlacementDecision>,
     /// The latest values of `placement`, each with its event.
     pub recent: RecentDecisions,
-    /// A pool of candidate vectors for reuse, so that a proposal does not allocate.
-    candidate_list_pool: Vec<Vec<DecisionCandidate>>,
 }
 
 impl Decisions {
@@ -32,22 +30,16 @@ impl Decisions {
         }
     }
 
-    /// Takes the candidates of the last decision, to keep them until its command is recorded.
+    /// Moves the candidates of the last decision to `kept`, until its command is recorded.
     #[inline]
-    pub fn take_candidates(&mut self) -> Vec<DecisionCandidate> {
-        if self.candidates.is_empty() {
-            return Vec::new();
-        }
-        std::mem::replace(&mut self.candidates, self.candidate_list_pool.pop().unwrap_or_default())
+    pub fn save_candidates(&mut self, kept: &mut Vec<DecisionCandidate>) {
+        move_candidates(&mut self.candidates, kept);
     }
 
-    /// Sets the candidates that the next event reports.
+    /// Takes the candidates that the next event reports from `kept`.
     #[inline]
-    pub fn restore_candidates(&mut self, candidates: Vec<DecisionCandidate>) {
-        self.candidates.clear();
-        if !candidates.is_empty() {
-            self.candidate_list_pool.push(std::mem::replace(&mut self.candidates, candidates));
-        }
+    pub fn restore_candidates(&mut self, kept: &mut Vec<DecisionCandidate>) {
+        move_candidates(kept, &mut self.candidates);
     }
 
     /// Completes the balancer's list of candidates for the trace: the chosen node comes first, then
@@ -169,5 +161,15 @@ impl Decisions {
         if let Some(decision) = self.placement.take() {
             self.recent.push(seq, decision);
         }
+    }
+}
+
+/// Replaces the contents of `to` with those of `from`, and leaves `from` empty. Both buffers
+/// survive, so that a proposal does not allocate.
+#[inline]
+fn move_candidates(from: &mut Vec<DecisionCandidate>, to: &mut Vec<DecisionCandidate>) {
+    to.clear();
+    if !from.is_empty() {
+        std::mem::swap(from, to);
     }
 }

@@ -4,6 +4,7 @@ use crate::world::control::host::Process;
 use crate::world::decisions::Decisions;
 use crate::world::timer::Timer;
 use std::any::Any;
+use std::hint::cold_path;
 use switchyard_base::clock::{Duration, Time};
 use switchyard_base::event_queue::{EventQueue, EventRank, TimerId};
 use switchyard_base::ids::Seq;
@@ -84,6 +85,7 @@ impl Timeline {
         kind: EventKind,
     ) -> Option<Seq> {
         let Some(fingerprint) = sink.fingerprint() else {
+            cold_path();
             return self.emit(sink, site, cause, kind);
         };
         Some(self.hash_event(
@@ -106,6 +108,7 @@ impl Timeline {
         note: &P::Note,
     ) -> Seq {
         let Some(fingerprint) = sink.fingerprint() else {
+            cold_path();
             return self.emit_to_sink(sink, site, cause, P::any_note(*note).into());
         };
         self.hash_event(
@@ -131,6 +134,7 @@ impl Timeline {
         event: ResilienceEvent,
     ) -> Option<Seq> {
         let Some(fingerprint) = sink.fingerprint() else {
+            cold_path();
             return self.emit_resilience_event(sink, site, cause, event);
         };
         Some(self.hash_event(
@@ -155,11 +159,12 @@ impl Timeline {
         let mut hash = *fingerprint;
         hash.hash_header(self.next_seq, self.now, site, cause);
         hash_content(&mut hash);
+        *fingerprint = hash;
         if !self.decisions.candidates.is_empty() {
-            hash.hash_candidates(&self.decisions.candidates);
+            cold_path();
+            fingerprint.hash_candidates(&self.decisions.candidates);
             self.decisions.candidates.clear();
         }
-        *fingerprint = hash;
         self.count_event()
     }
 

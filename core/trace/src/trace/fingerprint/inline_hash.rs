@@ -10,6 +10,7 @@
 use super::Fingerprint;
 use crate::trace::{CandidateId, DecisionCandidate, EventKind, MessageKind, ResilienceEvent, Site};
 use std::hash::Hash;
+use std::hint::cold_path;
 use std::mem::discriminant;
 use switchyard_base::clock::Time;
 use switchyard_base::ids::Seq;
@@ -132,6 +133,7 @@ impl Fingerprint {
     fn hash_message_kind(&mut self, message_kind: MessageKind) {
         match message_kind {
             MessageKind::Protocol(_) | MessageKind::Resilience(_) | MessageKind::Repair(_) => {
+                cold_path();
                 *self = self.with(message_kind)
             }
             _ => fold!(self: discriminant(&message_kind)),
@@ -154,7 +156,10 @@ impl Fingerprint {
             match *who {
                 CandidateId::Task(task) => fold!(hash: discriminant(who), task),
                 CandidateId::Node(node) => fold!(hash: discriminant(who), node),
-                other => *hash = hash.with(other),
+                other => {
+                    cold_path();
+                    fold!(hash: other);
+                }
             }
             fold!(hash: score, verdict);
         }

@@ -322,6 +322,7 @@ impl World {
         }
     }
 
+    #[cfg_attr(inline_request_paths, inline(always))]
     fn open_request(
         &mut self,
         command: Command,
@@ -336,7 +337,7 @@ impl World {
         if requests.is_empty() {
             *answered_at = self.timeline.now;
         }
-        if requests.get(key).is_none() {
+        if requests.last_key() < Some(key) || requests.get(key).is_none() {
             let session = class.and_then(|class| sessions.get_mut(class.index()));
             let stamp = session.map_or_else(Stamp::default, ClientSession::next_stamp);
             requests.insert(
@@ -359,7 +360,7 @@ impl World {
         let Some(plane) = &mut self.control_plane.replicated else { return };
         let gateway = &mut plane.gateway;
         let leader = gateway.leader;
-        let Some(request) = gateway.requests.get_mut(key) else { return };
+        let Some(request) = gateway.requests.get_mut_likely_last(key) else { return };
         self.timeline.event_queue.cancel(std::mem::replace(&mut request.timer, TimerId::NONE));
         let mut stamp = request.stamp;
         if let Some(session) = gateway.sessions.iter().find(|session| session.id == stamp.session) {
@@ -450,19 +451,7 @@ impl World {
                     self.register_sessions(cause, sink);
                 }
             }
-            MessageBody::Reply { task } => {
-                let forwarded =
-                    self.extensions.has_resilience() && self.forward_reply(task, cause, sink);
-                if !forwarded && let Some(class) = self.tasks.class_of(task) {
-                    self.send(
-                        Site::Gateway,
-                        Site::Client(class),
-                        MessageBody::Reply { task },
-                        cause,
-                        sink,
-                    );
-                }
-            }
+            MessageBody::Reply { task } => self.pass_reply_on(task, cause, sink),
             MessageBody::Announce { term, .. } if term >= gateway.term => {
                 gateway.term = term;
                 gateway.leader = from;
@@ -490,6 +479,14 @@ impl World {
                 self.resend_request(key, cause, sink);
             }
             _ => {}
+        }
+    }
+
+    /// Passes the control plane's reply for `task` on to its client.
+    fn pass_reply_on(&mut self, task: TaskId, cause: Option<Seq>, sink: &mut AnySink<'_>) {
+        let forwarded = self.extensions.has_resilience() && self.forward_reply(task, cause, sink);
+        if !forwarded && let Some(class) = self.tasks.class_of(task) {
+            self.send(Site::Gateway, Site::Client(class), MessageBody::Reply { task }, cause, sink);
         }
     }
 

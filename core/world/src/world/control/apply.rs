@@ -14,6 +14,7 @@ use crate::world::control::propose::ProposalContext;
 use crate::world::decisions::Decisions;
 use crate::world::faults::inject::FIRST_READ_ID;
 use crate::world::{Timer, World};
+use std::borrow::Borrow;
 use std::sync::Arc;
 use switchyard_base::clock::Duration;
 use switchyard_base::event_queue::EventRank;
@@ -30,6 +31,15 @@ const REFUSED_RETRY: Duration = Duration::from_millis(20);
 /// The maximum number of boxes that are kept for later proposals. Further ones are freed.
 const SPARE_REASONS_MAX: usize = 64;
 
+/// The circumstances in which a node applies a committed command.
+struct Commit {
+    control: ReplicaId,
+    index: Index,
+    term: Term,
+    stamp: Stamp,
+    cause: Option<Seq>,
+}
+
 impl Replica {
     /// Returns the request that proposes all drafts not yet passed to the protocol, and the cause
     /// of the first one.
@@ -40,6 +50,15 @@ impl Replica {
             stamp: draft.reason.context.stamp,
             command: draft.command,
         };
+        // Most batches have one draft, which is found without a search.
+        if cfg!(inline_request_paths)
+            && self.next_unproposed + 1 == self.next_draft
+            && let Some((id, draft)) = self.drafts.last()
+            && id.0 == self.next_unproposed
+        {
+            return (Request::Propose(proposal((id, draft))), draft.reason.context.cause);
+        }
+
         let mut drafts = self.drafts.iter_from(RequestId(self.next_unproposed));
         let first = drafts.next();
         let request = match first.filter(|(id, _)| id.0 + 1 == self.next_draft) {
@@ -85,23 +104,22 @@ impl World {
                     self.control_plane.skip_entry(index)
                 }
                 Payload::Command { ref command, stamp } => {
-                    let outcome = node.ledger.apply_logged(stamp, index, command);
-
-                    let is_serving = node.serving;
-                    if let Command::Submit { task, .. } = *command
-                        && self.setup.has_calls
-                    {
-                        self.control_plane.forget_calls(control, index, task, &self.tasks);
-                    }
-                    if is_serving || self.control_plane.is_first_apply(index) {
-                        self.on_applied(
-                            control,
-                            (index, entry.term, stamp),
-                            command,
-                            outcome,
-                            cause,
-                            sink,
-                        );
+                    let commit = &Commit { control, index, term: entry.term, stamp, cause };
+                    match *command {
+                        _ if !cfg!(inline_request_paths) => {
+                            self.apply_command(commit, || command, sink)
+                        }
+                        Command::Submit { task, work } => {
+                            self.apply_command(commit, move || Command::Submit { task, work }, sink)
+                        }
+                        Command::Assign { task, node } => {
+                            self.apply_command(commit, move || Command::Assign { task, node }, sink)
+                        }
+                        Command::Finish { task, node, attempt } => {
+                            let finish = move || Command::Finish { task, node, attempt };
+                            self.apply_command(commit, finish, sink)
+                        }
+                        _ => self.apply_command(commit, || command, sink),
                     }
                 }
                 Payload::Noop => self.control_plane.skip_entry(index),
@@ -117,18 +135,43 @@ impl World {
         }
     }
 
+    /// Applies the result of `command` to a node's ledger.
+    ///
+    /// Each closure gets its own copy of this function. Every stage calls the closure anew, so that
+    /// the compiler knows the kind of command and leaves out the other arms of each `match`.
+    #[cfg_attr(inline_request_paths, inline(never))]
+    fn apply_command<C: Borrow<Command>>(
+        &mut self,
+        commit: &Commit,
+        command: impl Fn() -> C,
+        sink: &mut AnySink<'_>,
+    ) {
+        let Commit { control, index, stamp, .. } = *commit;
+        let node = &mut self.control_plane.nodes[control.index()];
+        let outcome = node.ledger.apply_logged(stamp, index, command().borrow());
+
+        let is_serving = node.serving;
+        if let Command::Submit { task, .. } = *command().borrow()
+            && self.setup.has_calls
+        {
+            self.control_plane.forget_calls(control, index, task, &self.tasks);
+        }
+        if is_serving || self.control_plane.is_first_apply(index) {
+            self.on_applied(commit, command, outcome, sink);
+        }
+    }
+
     /// Acts on a command that a node has applied, if the node is the first to apply it or is the
     /// serving leader.
     #[cfg_attr(inline_hot_paths, inline(always))]
-    fn on_applied(
+    fn on_applied<C: Borrow<Command>>(
         &mut self,
-        control: ReplicaId,
-        (index, term, stamp): (Index, Term, Stamp),
-        command: &Command,
+        commit: &Commit,
+        command: impl Fn() -> C,
         outcome: Outcome,
-        mut cause: Option<Seq>,
         sink: &mut AnySink<'_>,
     ) {
+        let Commit { control, index, term, stamp, mut cause } = *commit;
         let serving = self.control_plane.nodes[control.index()].serving;
         let mut reason = self.control_plane.record_first_apply(index, term);
         if let Some(reason) = &mut reason {
@@ -139,7 +182,8 @@ impl World {
                     probe.costs.commands += 1;
                 }
                 let nodes = &self.control_plane.nodes;
-                outcome = plane.latest_ledger.record(nodes, (index, stamp), command, outcome);
+                outcome =
+                    plane.latest_ledger.record(nodes, (index, stamp), command().borrow(), outcome);
             }
 
             // The context is completed in its box, because a local copy would be taken apart.
@@ -149,28 +193,32 @@ impl World {
             if sink.is_enabled {
                 let inherited = DecisionReason { rule: Rule::Inherited, among: 0 };
                 reason.context.decision_reason.get_or_insert(inherited);
-                self.timeline.decisions.restore_candidates(std::mem::take(&mut reason.candidates));
+                self.timeline.decisions.restore_candidates(&mut reason.candidates);
                 if reason.decision.is_some() || self.timeline.decisions.placement.is_some() {
                     self.timeline.decisions.placement = reason.decision.take();
                 }
             }
-            cause = self.report_command(control, command, outcome, reason.context, sink).or(cause);
+            cause = self
+                .report_command(control, command().borrow(), outcome, reason.context, sink)
+                .or(cause);
         }
 
         if serving {
-            if let Command::Write { .. } = command {
+            if let Command::Write { .. } = command().borrow() {
                 self.control_plane.record_write_answered((index, term));
             }
             let context = reason.as_ref().map(|reason| reason.context).unwrap_or_default();
-            self.act_on_command(control, command, outcome, context, cause, sink);
-            if let (Command::Assign { task, node }, Outcome::Ignored) = (*command, outcome) {
+            self.act_on_command(control, command().borrow(), outcome, context, cause, sink);
+            if let (Command::Assign { task, node }, Outcome::Ignored) =
+                (*command().borrow(), outcome)
+            {
                 self.undo_assignment(control, task, node, cause, sink);
             }
 
             match outcome {
                 Outcome::Expired => self.send_session_expired(control, stamp.session, cause, sink),
                 Outcome::Busy => {}
-                _ => self.acknowledge(control, command, cause, sink),
+                _ => self.acknowledge_inline(control, command().borrow(), cause, sink),
             }
         }
         if let Some(reason) = reason {
@@ -329,11 +377,12 @@ impl ControlPlane {
         // Other proposals for this index have lost. Those of later terms are removed with the next
         // entry.
         let reasons = &mut plane.proposal_reasons;
-        if reasons.first_key() != Some((index, term)) {
-            reasons.remove_while(|position| position < (index, term));
+        while let Some((position, reason)) = reasons.pop_first_if(|other| other <= (index, term)) {
+            if position == (index, term) {
+                return Some(reason);
+            }
         }
-        let first = reasons.pop_first_if(|position| position == (index, term));
-        Some(first.map(|(_, reason)| reason).unwrap_or_default())
+        Some(Box::default())
     }
 
     /// Keeps the box of a used `reason` for a later proposal.
@@ -347,8 +396,21 @@ impl ControlPlane {
     }
 
     /// Queues `command` as a draft, which is proposed after all other events of this instant.
-    #[inline(never)]
+    #[cfg_attr(inline_request_paths, inline(never))]
     pub fn queue_proposal(
+        &mut self,
+        control: ReplicaId,
+        command: Command,
+        context: ProposalContext,
+        decisions: &mut Decisions,
+    ) {
+        self.queue_proposal_inline(control, command, context, decisions);
+    }
+
+    /// Does the work of [`Self::queue_proposal`], inlined for the commands that every task has.
+    #[cfg_attr(inline_request_paths, inline(always))]
+    #[cfg_attr(not(inline_request_paths), inline(never))]
+    pub fn queue_proposal_inline(
         &mut self,
         control: ReplicaId,
         command: Command,
@@ -358,7 +420,7 @@ impl ControlPlane {
         let spare = self.replicated.as_mut().and_then(|plane| plane.spare_reasons.pop());
         let mut reason = spare.unwrap_or_default();
         reason.context = context;
-        reason.candidates = decisions.take_candidates();
+        decisions.save_candidates(&mut reason.candidates);
         if reason.decision.is_some() || decisions.placement.is_some() {
             reason.decision = decisions.placement.take();
         }

@@ -9,7 +9,7 @@
 //! then lost, and one on a reliable connection is retransmitted later, like any lost message.
 
 use crate::world::control::host::Message;
-use crate::world::control::node::Replica;
+use crate::world::control::node::{ControlNode, Replica};
 use crate::world::control::plane::ControlPlane;
 use crate::world::control::repair::RepairPacket;
 use crate::world::network::datagram::PacketContent;
@@ -74,6 +74,14 @@ impl Replica {
     }
 }
 
+impl ControlNode {
+    /// Returns whether the node is up and would handle an input without queueing it.
+    #[cfg_attr(inline_hot_paths, inline(always))]
+    pub fn handles_input_at_once(&self) -> bool {
+        self.replica.as_ref().is_some_and(|replica| replica.handles_input_at_once())
+    }
+}
+
 impl World {
     /// Handles or queues `input` at a control node, which must be up and have space in its inbox.
     pub(in crate::world) fn receive(
@@ -99,9 +107,10 @@ impl World {
         envelope: &Envelope,
         sink: &mut AnySink<'_>,
     ) {
-        if self.control_plane.handles_input_at_once(control) {
+        if self.control_plane.nodes[control.index()].handles_input_at_once() {
             self.on_control_input(control, envelope.from, &envelope.body, envelope.cause, sink)
         } else {
+            std::hint::cold_path();
             self.receive(control, DeferredInput::Envelope(*envelope), sink)
         }
     }
@@ -238,15 +247,6 @@ impl Sites<'_> {
 }
 
 impl ControlPlane {
-    /// Returns whether node `control` is up and would handle an input without queueing it.
-    #[cfg_attr(inline_hot_paths, inline(always))]
-    pub fn handles_input_at_once(&self, control: ReplicaId) -> bool {
-        self.nodes[control.index()]
-            .replica
-            .as_ref()
-            .is_some_and(|replica| replica.handles_input_at_once())
-    }
-
     /// Starts the processing delay for a slow node's next inbox entry, unless the node is busy.
     fn start_processing_delay(&mut self, control: ReplicaId, timeline: &mut Timeline) {
         let Some(replica) = &mut self.nodes[control.index()].replica else { return };

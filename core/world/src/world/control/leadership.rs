@@ -187,7 +187,20 @@ impl World {
     }
 
     /// Notifies the proposer that its command is recorded.
+    #[cfg_attr(inline_request_paths, inline(never))]
     pub(in crate::world) fn acknowledge(
+        &mut self,
+        control: ReplicaId,
+        command: &Command,
+        cause: Option<Seq>,
+        sink: &mut AnySink<'_>,
+    ) {
+        self.acknowledge_inline(control, command, cause, sink);
+    }
+
+    /// Does the work of [`Self::acknowledge`], inlined for callers that know the command.
+    #[cfg_attr(inline_request_paths, inline(always))]
+    pub(super) fn acknowledge_inline(
         &mut self,
         control: ReplicaId,
         command: &Command,
@@ -342,11 +355,11 @@ impl World {
             }
             Admission::Fresh => {
                 if !self.control_plane.should_drop_duplicate(control, &command, &mut self.tasks) {
-                    self.propose(
+                    self.control_plane.queue_proposal_inline(
                         control,
                         command,
                         ProposalContext { stamp, ..ProposalContext::caused_by(cause) },
-                        sink,
+                        &mut self.timeline.decisions,
                     );
                 }
             }
@@ -412,7 +425,8 @@ impl World {
             return self.acknowledge(control, &command, cause, sink);
         }
         if !self.control_plane.should_drop_duplicate(control, &command, &mut self.tasks) {
-            self.propose(control, command, context, sink);
+            let decisions = &mut self.timeline.decisions;
+            self.control_plane.queue_proposal_inline(control, command, context, decisions);
         }
     }
 }

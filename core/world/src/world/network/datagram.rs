@@ -19,6 +19,7 @@ use crate::world::network::slots::{Slots, VacantSlot};
 use crate::world::network::transport::Transport;
 use crate::world::timeline::Timeline;
 use crate::world::{Timer, World};
+use std::hint::cold_path;
 use switchyard_base::clock::{Duration, Time};
 use switchyard_base::event_queue::{EventRank, Lane};
 use switchyard_base::ids::{ReplicaId, Seq};
@@ -126,6 +127,7 @@ impl World {
             &mut self.network,
             &mut self.timeline,
         ) else {
+            cold_path();
             return self.send_packet_over_any_link(from, to, content(), cause, sink);
         };
 
@@ -158,8 +160,53 @@ impl World {
     }
 
     /// Delivers or drops the packet in `slot` at its arrival time.
-    #[inline(never)]
+    #[cfg_attr(inline_request_paths, inline(never))]
     pub(in crate::world) fn on_packet(&mut self, slot: u32, sink: &mut AnySink<'_>) {
+        self.on_packet_inline(slot, sink);
+    }
+
+    /// Does the work of [`Self::on_packet`], inlined for the main event loop.
+    #[cfg_attr(inline_request_paths, inline(always))]
+    #[cfg_attr(not(inline_request_paths), inline(never))]
+    pub(in crate::world) fn on_packet_inline(&mut self, slot: u32, sink: &mut AnySink<'_>) {
+        if !cfg!(inline_hot_paths) || self.try_plain_delivery(slot, sink).is_none() {
+            cold_path();
+            self.on_any_packet(slot, sink);
+        }
+    }
+
+    /// Delivers the packet in `slot` if it is not dropped and its receiver handles it at once.
+    /// Otherwise changes nothing and returns `None`.
+    #[cfg_attr(inline_request_paths, inline(always))]
+    fn try_plain_delivery(&mut self, slot: u32, sink: &mut AnySink<'_>) -> Option<()> {
+        let slots = &mut self.control_plane.replicated.as_mut()?.packets.slots;
+        let taken = slots.taken_slot(slot)?;
+        let Packet { from, to, link_index, kind, sent_seq, drop_reason, .. } = *taken.value();
+        let link = self.network.link(link_index);
+        if drop_reason.is_some()
+            || link.is_cut
+            || !self.control_plane.nodes[to.index()].handles_input_at_once()
+        {
+            return None;
+        }
+
+        link.in_flight_count -= 1;
+        let event =
+            EventKind::MessageDelivered { message: sent_seq.unwrap_or_default(), what: kind };
+        let cause = self.timeline.emit_frequent(sink, Site::Control(to), sent_seq, event);
+
+        // The message is large, so it leaves its slot only when nothing else is left to do.
+        match taken.remove().content {
+            PacketContent::Protocol(message) => {
+                self.step_on_message(from, to, message, cause, sink)
+            }
+            PacketContent::Repair(repair) => self.on_repair(to, from, *repair, cause, sink),
+        }
+        Some(())
+    }
+
+    #[cfg_attr(inline_request_paths, inline(never))]
+    fn on_any_packet(&mut self, slot: u32, sink: &mut AnySink<'_>) {
         let Some(Packet {
             from,
             to,
@@ -183,13 +230,10 @@ impl World {
         let link = self.network.link(link_index);
         link.in_flight_count -= 1;
 
-        let is_handled_at_once = self.control_plane.handles_input_at_once(to);
         let reason = if drop_reason.is_some() {
             drop_reason
         } else if link.is_cut {
             Some(DropReason::Cut)
-        } else if is_handled_at_once {
-            None
         } else if !self.control_plane.accepts_packet(to, &content) {
             Some(DropReason::ReceiverDown)
         } else if self.sites().is_inbox_full(site) {
@@ -207,17 +251,13 @@ impl World {
             return;
         }
 
-        let cause = self.timeline.emit_frequent(
+        let cause = self.timeline.emit(
             sink,
             site,
             sent_seq,
             EventKind::MessageDelivered { message, what: message_kind },
         );
         match content {
-            // Messages are large, so one that is handled at once is not wrapped.
-            PacketContent::Protocol(message) if is_handled_at_once => {
-                self.step_on_message(from, to, message, cause, sink)
-            }
             PacketContent::Protocol(message) => {
                 self.receive(to, DeferredInput::Packet { from, message, cause }, sink)
             }
@@ -381,7 +421,7 @@ impl ControlPlane {
         let key = LinkKey::new(Site::Control(from), Site::Control(to));
         let PlainLink { index, link, latency, .. } = network.plain_link(key)?;
 
-        let mut due = timeline.now + latency.sample(&mut packets.rng);
+        let mut due = timeline.now + latency.sample_latency(&mut packets.rng);
         if packets.is_ordered {
             due = due.max(link.due);
             link.due = due;

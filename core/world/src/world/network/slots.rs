@@ -45,6 +45,32 @@ impl<'a, T> VacantSlot<'a, T> {
     }
 }
 
+/// A slot that holds a value, which can be removed without another lookup.
+pub(in crate::world) struct TakenSlot<'a, T> {
+    slot: u32,
+    /// Invariant: [`Slot::Taken`].
+    entry: &'a mut Slot<T>,
+    free: &'a mut u32,
+}
+
+impl<T> TakenSlot<'_, T> {
+    #[inline]
+    pub fn value(&self) -> &T {
+        let Slot::Taken(value) = &*self.entry else { unreachable!("the slot is taken") };
+        value
+    }
+
+    /// Frees the slot, and returns its value.
+    #[cfg_attr(inline_hot_paths, inline(always))]
+    pub fn remove(self) -> T {
+        let next = std::mem::replace(self.free, self.slot);
+        match std::mem::replace(self.entry, Slot::Free { next }) {
+            Slot::Taken(value) => value,
+            Slot::Free { .. } => unreachable!("the slot is taken"),
+        }
+    }
+}
+
 impl<T> Slots<T> {
     pub const EMPTY: Self = Self { slots: Vec::new(), free: 0 };
 
@@ -71,6 +97,13 @@ impl<T> Slots<T> {
     #[inline]
     pub fn get(&mut self, slot: u32) -> Option<&mut T> {
         if let Slot::Taken(value) = &mut self.slots[slot as usize] { Some(value) } else { None }
+    }
+
+    /// Returns the slot with this number, unless it is free.
+    #[cfg_attr(inline_hot_paths, inline(always))]
+    pub fn taken_slot(&mut self, slot: u32) -> Option<TakenSlot<'_, T>> {
+        let entry = &mut self.slots[slot as usize];
+        matches!(entry, Slot::Taken(_)).then_some(TakenSlot { slot, entry, free: &mut self.free })
     }
 
     /// Frees a slot, which must be taken.

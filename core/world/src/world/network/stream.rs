@@ -21,6 +21,7 @@ use crate::world::network::site::Sites;
 use crate::world::network::transport::Transport;
 use crate::world::timeline::Timeline;
 use crate::world::{Timer, World};
+use std::hint::cold_path;
 use switchyard_base::clock::{Duration, Time};
 use switchyard_base::event_queue::{EventRank, Lane};
 use switchyard_base::ids::{ReplicaId, Seq};
@@ -71,7 +72,7 @@ impl World {
     /// of the event is hashed from constants.
     #[cfg_attr(inline_request_paths, inline(always))]
     #[cfg_attr(not(inline_request_paths), inline(never))]
-    fn send_over_link(
+    pub(in crate::world) fn send_over_link(
         &mut self,
         from: Site,
         to: Site,
@@ -82,6 +83,7 @@ impl World {
         let key = LinkKey::new(from, to);
         let Some(flight) = self.network.depart_on_plain_link(key, from, to, &mut self.timeline)
         else {
+            cold_path();
             return self.send_over_any_link(&Envelope { from, to, body, cause }, key, sink);
         };
 
@@ -104,15 +106,35 @@ impl World {
     }
 
     /// Delivers or drops the message in `slot` at its arrival time.
-    #[inline(never)]
+    #[cfg_attr(inline_request_paths, inline(never))]
     pub(in crate::world) fn on_message_due(&mut self, slot: u32, sink: &mut AnySink<'_>) {
+        self.on_message_due_inline(slot, sink);
+    }
+
+    /// Does the work of [`Self::on_message_due`], inlined for the main event loop.
+    #[cfg_attr(inline_request_paths, inline(always))]
+    #[cfg_attr(not(inline_request_paths), inline(never))]
+    pub(in crate::world) fn on_message_due_inline(&mut self, slot: u32, sink: &mut AnySink<'_>) {
+        let Some((flight, _)) = self.network.message_and_link(slot) else { return };
+        // Each arm gets its own copy of the delivery, which need not match the receiver again.
+        match flight.envelope.to {
+            to if !cfg!(inline_request_paths) => self.arrive(slot, to, sink),
+            Site::Client(class) => self.arrive(slot, Site::Client(class), sink),
+            Site::Gateway => self.arrive(slot, Site::Gateway, sink),
+            Site::Control(control) => self.arrive(slot, Site::Control(control), sink),
+            Site::Worker(node) => self.arrive(slot, Site::Worker(node), sink),
+        }
+    }
+
+    /// Does the work of [`Self::on_message_due`] for a message whose receiver is `to`.
+    #[cfg_attr(inline_request_paths, inline(always))]
+    fn arrive(&mut self, slot: u32, to: Site, sink: &mut AnySink<'_>) {
         let sites = Sites {
             control_plane: &self.control_plane,
             workers: &self.workers,
             setup: &self.setup,
         };
         let Some((mut flight, mut link)) = self.network.message_and_link(slot) else { return };
-        let to = flight.envelope.to;
         // A cut link is dead, too.
         let is_unobstructed = flight.drop_reason.is_none()
             && flight.drops_before_delivery == 0
@@ -121,6 +143,7 @@ impl World {
             && sites.is_reachable(to)
             && !sites.is_inbox_full(to);
         if !is_unobstructed {
+            cold_path();
             if !self.survives_obstacles(slot, sink) {
                 return;
             }
@@ -134,11 +157,11 @@ impl World {
         let message = sent_seq.unwrap_or_default();
         let event = EventKind::MessageDelivered { message, what: flight.kind };
         let cause = self.timeline.emit_frequent(sink, to, sent_seq, event);
-        let envelope = Envelope { cause, ..flight.envelope };
+        let envelope = Envelope { to, cause, ..flight.envelope };
         self.network.free_slot(slot);
 
         if self.control_plane.is_replicated() {
-            self.deliver_replicated(&envelope, sink)
+            self.deliver_replicated(to, &envelope, sink)
         } else {
             self.deliver(&envelope, sink)
         }
@@ -283,8 +306,8 @@ impl World {
     }
 
     #[cfg_attr(inline_hot_paths, inline(always))]
-    fn deliver_replicated(&mut self, envelope: &Envelope, sink: &mut AnySink<'_>) {
-        let Envelope { from, to, ref body, cause } = *envelope;
+    fn deliver_replicated(&mut self, to: Site, envelope: &Envelope, sink: &mut AnySink<'_>) {
+        let Envelope { from, ref body, cause, .. } = *envelope;
         match (to, from) {
             (Site::Gateway, Site::Control(control)) => {
                 self.on_control_answer(control, body, cause, sink)
@@ -410,7 +433,7 @@ impl Network {
         timeline: &mut Timeline,
     ) -> Option<&mut InFlight> {
         let PlainLink { index, link, latency, rng, in_flight } = self.plain_link(key)?;
-        let transit = latency.sample(rng);
+        let transit = latency.sample_latency(rng);
         let due = (timeline.now + transit).max(link.due);
         link.due = due;
         link.in_flight_count += 1;

@@ -190,14 +190,15 @@ impl World {
 
         let mut context = ProposalContext::caused_by(cause);
         if sink.is_enabled {
-            let among = among.unwrap_or_else(|| {
-                self.timeline.decisions.explain_nodes(
+            let among = match among {
+                Some(among) => among,
+                None => self.timeline.decisions.explain_nodes(
                     node,
                     &item.demand,
                     self.control_plane.dispatcher(control),
                     &self.extensions,
-                )
-            });
+                ),
+            };
             context.decision_reason = Some(DecisionReason { rule, among });
         }
 

@@ -170,7 +170,8 @@ impl World {
         }
     }
 
-    #[inline(never)]
+    #[cfg_attr(inline_request_paths, inline(always))]
+    #[cfg_attr(not(inline_request_paths), inline(never))]
     fn report_replicated(
         &mut self,
         node: NodeId,
@@ -178,49 +179,43 @@ impl World {
         cause: Option<Seq>,
         sink: &mut AnySink<'_>,
     ) {
-        if let Some(plane) = &mut self.control_plane.replicated {
-            let outbox = &mut plane.outboxes[node.index()];
-            if let MessageBody::ContainerState { container, .. } = body {
-                // Only a container's latest state matters.
-                let is_superseded = |report: &MessageBody| matches!(report, MessageBody::ContainerState { container: other, .. } if *other == container);
-                outbox.remove_settled(is_superseded);
-            }
-            outbox.unacked.push(UnackedReport {
-                body,
-                notified: ReplicaSet::EMPTY.with(outbox.leader),
-                sent_at: self.timeline.now,
-            });
+        let Some(plane) = &mut self.control_plane.replicated else { return };
+        let outbox = &mut plane.outboxes[node.index()];
+        if let MessageBody::ContainerState { container, .. } = body {
+            // Only a container's latest state matters.
+            let is_superseded = |report: &MessageBody| matches!(report, MessageBody::ContainerState { container: other, .. } if *other == container);
+            outbox.remove_settled(is_superseded);
+        }
+        outbox.unacked.push(UnackedReport {
+            body,
+            notified: ReplicaSet::EMPTY.with(outbox.leader),
+            sent_at: self.timeline.now,
+        });
 
-            if let MessageBody::Report { task, attempt, corrupted } = body
-                && plane.disks.is_some_and(|disks| disks.results)
-            {
-                outbox.results.push(StoredResult { task, attempt, corrupted });
-            }
-            if let Some(attempt) = attempt_of(&body) {
-                outbox.ended_attempts.push_back(attempt);
-                if outbox.ended_attempts.len() > ENDED_ATTEMPTS_MAX {
-                    outbox.ended_attempts.pop_front();
-                }
-            }
-
-            if !std::mem::replace(&mut outbox.has_timer, true) {
-                // A lane of the event queue is a fast path for timers that are added nearly in
-                // order.
-                self.timeline.event_queue.push_to_lane(
-                    Lane::Retransmission,
-                    self.timeline.now + TIMEOUT,
-                    Timer::ResendReports(node),
-                );
+        if let MessageBody::Report { task, attempt, corrupted } = body
+            && plane.disks.is_some_and(|disks| disks.results)
+        {
+            outbox.results.push(StoredResult { task, attempt, corrupted });
+        }
+        if let Some(attempt) = attempt_of(&body) {
+            outbox.ended_attempts.push_back(attempt);
+            if outbox.ended_attempts.len() > ENDED_ATTEMPTS_MAX {
+                outbox.ended_attempts.pop_front();
             }
         }
 
-        self.send(
-            Site::Worker(node),
-            self.control_plane.presumed_leader_site(node),
-            body,
-            cause,
-            sink,
-        );
+        if !std::mem::replace(&mut outbox.has_timer, true) {
+            // A lane of the event queue is a fast path for timers that are added nearly in
+            // order.
+            self.timeline.event_queue.push_to_lane(
+                Lane::Retransmission,
+                self.timeline.now + TIMEOUT,
+                Timer::ResendReports(node),
+            );
+        }
+
+        let leader = Site::Control(outbox.leader);
+        self.send_over_link(Site::Worker(node), leader, body, cause, sink);
     }
 
     /// Handles a worker's resend timer: repeats the unacknowledged reports if necessary, and sets
