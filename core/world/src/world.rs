@@ -265,11 +265,12 @@ impl World {
     /// test that the checker notices.
     #[doc(hidden)]
     pub fn disable_fencing(&mut self) {
+        self.control_plane.catch_up_ledgers();
+        self.control_plane.ledger_mut().disable_fencing();
         for control in &mut self.control_plane.nodes {
             control.ledger.disable_fencing();
         }
         if let Some(plane) = &mut self.control_plane.replicated {
-            plane.ledger.disable_fencing();
             Arc::make_mut(&mut plane.initial_ledger).disable_fencing();
         }
     }
@@ -512,8 +513,13 @@ impl World {
 
     #[cfg_attr(inline_hot_paths, inline(always))]
     fn step_until(&mut self, until: Time, sink: &mut AnySink<'_>) -> bool {
+        let must_decide = self.must_decide();
+        if !must_decide && self.deliver_next_message(until, sink) {
+            return true;
+        }
+
         let next = self.timeline.event_queue.peek();
-        if next != Some(self.timeline.now) && self.must_decide() {
+        if must_decide && next != Some(self.timeline.now) {
             self.timeline.steps += 1;
             self.decide(sink);
             return true;
@@ -523,7 +529,7 @@ impl World {
         if next.is_none_or(|at| at > until) {
             return false;
         }
-        if self.is_quiescent() && !self.must_decide() {
+        if self.is_quiescent() && !must_decide {
             if !self.inputs.expects_input {
                 return false;
             }
@@ -541,9 +547,32 @@ impl World {
         true
     }
 
+    /// Takes the next step if it is only the arrival of a message, as most steps in a replicated
+    /// system are. Returns whether it did. No decision may be pending.
+    #[cfg_attr(inline_hot_paths, inline(always))]
+    fn deliver_next_message(&mut self, until: Time, sink: &mut AnySink<'_>) -> bool {
+        let queue = &self.timeline.event_queue;
+        let Some(at) = queue.peek_message() else { return false };
+        let may_be_quiescent = queue.len() == self.timeline.periodic_timers;
+        if at > until || at >= self.stats.next_usage_sample_at || may_be_quiescent {
+            std::hint::cold_path();
+            return false;
+        }
+
+        let timer = self.timeline.event_queue.pop_peeked_message();
+        self.timeline.steps += 1;
+        self.timeline.now = at;
+        match timer {
+            Timer::Packet(slot) => self.on_packet_inline(slot, sink),
+            Timer::Deliver(slot) => self.on_message_due_inline(slot, sink),
+            _ => unreachable!("only messages are in transit"),
+        }
+        true
+    }
+
     #[inline]
     fn must_decide(&self) -> bool {
-        self.workers.has_undecided() || self.control_plane.undecided_control().is_some()
+        self.workers.has_undecided() || self.control_plane.has_undecided()
     }
 
     #[inline]

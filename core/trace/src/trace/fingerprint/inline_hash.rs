@@ -10,10 +10,11 @@
 use super::Fingerprint;
 use crate::trace::{CandidateId, DecisionCandidate, EventKind, MessageKind, ResilienceEvent, Site};
 use std::hash::Hash;
+use std::hint::cold_path;
 use std::mem::discriminant;
 use switchyard_base::clock::Time;
 use switchyard_base::ids::Seq;
-use switchyard_consensus::AnyNote;
+use switchyard_consensus::{AnyNote, raft};
 
 /// The discriminants of [`EventKind::Consensus`], [`EventKind::Protocol`] and
 /// [`EventKind::Resilience`]. Released fingerprints depend on them.
@@ -99,9 +100,15 @@ impl Fingerprint {
     #[cfg_attr(inline_hot_paths, inline(always))]
     pub fn hash_note(&mut self, note: &AnyNote) {
         match note {
-            AnyNote::Raft(reason) => fold!(self: CONSENSUS, reason),
+            AnyNote::Raft(reason) => self.hash_raft_note(reason),
             other => fold!(self: PROTOCOL, other),
         }
+    }
+
+    /// Hashes the event kind for a note of Raft, like [`Self::hash_note`].
+    #[cfg_attr(inline_hot_paths, inline(always))]
+    pub fn hash_raft_note(&mut self, reason: &raft::Why) {
+        fold!(self: CONSENSUS, reason);
     }
 
     #[cfg_attr(inline_hot_paths, inline(always))]
@@ -126,6 +133,7 @@ impl Fingerprint {
     fn hash_message_kind(&mut self, message_kind: MessageKind) {
         match message_kind {
             MessageKind::Protocol(_) | MessageKind::Resilience(_) | MessageKind::Repair(_) => {
+                cold_path();
                 *self = self.with(message_kind)
             }
             _ => fold!(self: discriminant(&message_kind)),
@@ -148,7 +156,10 @@ impl Fingerprint {
             match *who {
                 CandidateId::Task(task) => fold!(hash: discriminant(who), task),
                 CandidateId::Node(node) => fold!(hash: discriminant(who), node),
-                other => *hash = hash.with(other),
+                other => {
+                    cold_path();
+                    fold!(hash: other);
+                }
             }
             fold!(hash: score, verdict);
         }

@@ -61,7 +61,12 @@ impl World {
         {
             self.control_plane.prepare_handover(predecessor, self.timeline.now);
         }
+        self.control_plane.catch_up_ledger(control);
         self.control_plane.nodes[control.index()].serving = true;
+        // In a run with calls, the latest ledger forgets other tasks than the nodes do.
+        if !self.setup.has_calls {
+            self.control_plane.share_latest_ledger(control);
+        }
         let is_renewal =
             self.stats.counts.last_leadership.replace((control, term)) == Some((control, term));
         if is_renewal {
@@ -182,7 +187,20 @@ impl World {
     }
 
     /// Notifies the proposer that its command is recorded.
+    #[cfg_attr(inline_request_paths, inline(never))]
     pub(in crate::world) fn acknowledge(
+        &mut self,
+        control: ReplicaId,
+        command: &Command,
+        cause: Option<Seq>,
+        sink: &mut AnySink<'_>,
+    ) {
+        self.acknowledge_inline(control, command, cause, sink);
+    }
+
+    /// Does the work of [`Self::acknowledge`], inlined for callers that know the command.
+    #[cfg_attr(inline_request_paths, inline(always))]
+    pub(super) fn acknowledge_inline(
         &mut self,
         control: ReplicaId,
         command: &Command,
@@ -337,11 +355,11 @@ impl World {
             }
             Admission::Fresh => {
                 if !self.control_plane.should_drop_duplicate(control, &command, &mut self.tasks) {
-                    self.propose(
+                    self.control_plane.queue_proposal_inline(
                         control,
                         command,
                         ProposalContext { stamp, ..ProposalContext::caused_by(cause) },
-                        sink,
+                        &mut self.timeline.decisions,
                     );
                 }
             }
@@ -407,7 +425,8 @@ impl World {
             return self.acknowledge(control, &command, cause, sink);
         }
         if !self.control_plane.should_drop_duplicate(control, &command, &mut self.tasks) {
-            self.propose(control, command, context, sink);
+            let decisions = &mut self.timeline.decisions;
+            self.control_plane.queue_proposal_inline(control, command, context, decisions);
         }
     }
 }
@@ -416,9 +435,9 @@ impl ControlNode {
     /// Returns whether this node serves, but no longer leads the term in which it began to serve.
     /// Otherwise a node that is not the primary forgets its reason for not serving.
     #[cfg_attr(inline_hot_paths, inline(always))]
-    pub fn must_step_down(&mut self, control: ReplicaId) -> bool {
+    pub fn must_step_down(&mut self, control: ReplicaId, led_term: Option<Term>) -> bool {
         let Some(replica) = &mut self.replica else { return false };
-        if self.serving && !replica.leads_in(replica.serving_term) {
+        if self.serving && led_term != Some(replica.serving_term) {
             return true;
         }
 

@@ -57,15 +57,23 @@ impl ControlPlane {
     }
 
     /// Returns the ledger that views show: the only one, or the most up-to-date one.
-    #[inline]
+    #[cfg_attr(inline_request_paths, inline(always))]
+    #[cfg_attr(not(inline_request_paths), inline)]
     pub fn ledger(&self) -> &Ledger {
-        self.replicated.as_ref().map_or(&self.nodes[0].ledger, |plane| &plane.ledger)
+        match &self.replicated {
+            Some(plane) => plane.latest_ledger.get(&self.nodes),
+            None => &self.nodes[0].ledger,
+        }
     }
 
     /// Returns the ledger of [`Self::ledger`] for a change.
-    #[inline]
+    #[cfg_attr(inline_request_paths, inline(always))]
+    #[cfg_attr(not(inline_request_paths), inline)]
     pub fn ledger_mut(&mut self) -> &mut Ledger {
-        self.replicated.as_mut().map_or(&mut self.nodes[0].ledger, |plane| &mut plane.ledger)
+        match &mut self.replicated {
+            Some(plane) => plane.latest_ledger.get_mut(&mut self.nodes),
+            None => &mut self.nodes[0].ledger,
+        }
     }
 
     /// Returns the node with the highest term among the running nodes that consider themselves
@@ -88,6 +96,19 @@ impl ControlPlane {
             .as_ref()
             .is_none_or(|replica| node.serving && replica.is_healthy())
             .then_some(control)
+    }
+
+    /// Returns whether any dispatcher has a decision to make.
+    #[inline]
+    pub fn has_undecided(&self) -> bool {
+        match &self.nodes[..] {
+            [first, second, third] if cfg!(inline_request_paths) => {
+                first.dispatcher.needs_decision
+                    | second.dispatcher.needs_decision
+                    | third.dispatcher.needs_decision
+            }
+            _ => self.undecided_control().is_some(),
+        }
     }
 
     /// Returns the first control node whose dispatcher has a decision to make.
