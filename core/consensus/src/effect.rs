@@ -83,11 +83,44 @@ impl<P: Protocol> fmt::Debug for Effect<P> {
     }
 }
 
+/// The kinds of effects in an [`Outbox`], so that a host can skip a pass over them.
+#[derive(Clone, Copy, Debug, Default)]
+#[doc(hidden)]
+pub struct EffectKinds {
+    /// Whether there is a note or a change of a timer, which never wait for a write.
+    has_immediate: bool,
+    /// Whether there is an effect other than a note or a change of a timer.
+    pub has_deferrable: bool,
+    /// Whether there is an [`Effect::Persist`].
+    pub has_writes: bool,
+    /// Whether there is an [`Effect::Respond`].
+    pub has_responses: bool,
+}
+
+impl EffectKinds {
+    #[cfg_attr(inline_hot_paths, inline(always))]
+    fn add<P: Protocol>(&mut self, effect: &Effect<P>) {
+        match effect {
+            Effect::Note(_) | Effect::SetTimer { .. } | Effect::CancelTimer(_) => {
+                self.has_immediate = true;
+                return;
+            }
+            Effect::Persist(_) => self.has_writes = true,
+            Effect::Respond(_) => self.has_responses = true,
+            _ => {}
+        }
+        self.has_deferrable = true;
+    }
+}
+
 /// A buffer that collects the effects of handlers. One outbox can serve many handlers and replicas,
 /// which reuses its allocation.
 #[derive(Clone, Debug)]
 pub struct Outbox<P: Protocol> {
     effects: Vec<Effect<P>>,
+    /// The kinds that were added since `effects` was last emptied. The web pages, where code size
+    /// matters more than speed, do not track them.
+    kinds: EffectKinds,
     /// Whether [`Effect::Note`]s are recorded.
     keeps_notes: bool,
     /// Whether effects other than messages, responses and notes are recorded.
@@ -100,6 +133,7 @@ impl<P: Protocol> Default for Outbox<P> {
     fn default() -> Self {
         Self {
             effects: Vec::new(),
+            kinds: EffectKinds::default(),
             keeps_notes: true,
             keeps_all: true,
             commands_known_to: Index::ZERO,
@@ -156,8 +190,30 @@ impl<P: Protocol> Outbox<P> {
         self.keeps_all
     }
 
+    /// Returns the kinds of the collected effects. It may also name those of effects that were
+    /// taken singly.
+    #[doc(hidden)]
+    #[inline]
+    pub fn kinds(&self) -> EffectKinds {
+        let mut kinds = self.kinds;
+        if !cfg!(inline_hot_paths) {
+            for effect in &self.effects {
+                kinds.add(effect);
+            }
+        }
+        kinds
+    }
+
+    /// Returns `false` if the outbox is known to have no note and no change of a timer.
+    #[doc(hidden)]
+    #[inline]
+    pub fn may_have_immediate_effects(&self) -> bool {
+        !cfg!(inline_hot_paths) || self.kinds.has_immediate
+    }
+
     /// Removes and returns all effects in insertion order.
     pub fn drain(&mut self) -> Drain<'_, Effect<P>> {
+        self.reset_kinds();
         self.effects.drain(..)
     }
 
@@ -184,6 +240,7 @@ impl<P: Protocol> Outbox<P> {
     /// Discards all effects.
     #[inline]
     pub fn clear(&mut self) {
+        self.reset_kinds();
         self.effects.clear();
     }
 
@@ -299,7 +356,18 @@ impl<P: Protocol> Outbox<P> {
         while self.effects.len() == self.effects.capacity() {
             self.grow();
         }
-        self.effects.push(effect());
+        let effect = effect();
+        if cfg!(inline_hot_paths) {
+            self.kinds.add(&effect);
+        }
+        self.effects.push(effect);
+    }
+
+    #[inline]
+    fn reset_kinds(&mut self) {
+        if cfg!(inline_hot_paths) {
+            self.kinds = EffectKinds::default();
+        }
     }
 
     #[cold]

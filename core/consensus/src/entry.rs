@@ -253,6 +253,13 @@ impl<C: Clone> Entries<C> {
             several => several.iter().cloned().collect(),
         }
     }
+
+    /// Clones `entries`, all of which must be commands of `term`. Out of line, the compiler knows
+    /// that they do not overlap their copies, and moves none through the stack.
+    #[cfg_attr(inline_hot_paths, inline(never))]
+    pub(super) fn clone_commands(term: Term, entries: &[Entry<C>]) -> Self {
+        Self::from_commands(term, entries.iter().map(Entry::clone_command))
+    }
 }
 
 impl<C> Deref for Entries<C> {

@@ -174,7 +174,7 @@ mod compat;
 pub use any::MessageName;
 pub use ballot::Ballot;
 pub use common_params::CommonParams;
-pub use effect::{Effect, Outbox};
+pub use effect::{Effect, EffectKinds, Outbox};
 pub use entry::{Batch, Entries, Entry, Payload, Stamp};
 #[doc(hidden)]
 pub use host::{Host, Hosted, IntoAny, Member};

@@ -58,17 +58,17 @@ impl<C> Run<C> {
 impl<C: Clone> Run<C> {
     /// Returns at most `count` entries, starting at offset `from`. Entries of an owned run are
     /// copied, which is faster if they are known to be commands of `commands_term`.
-    #[inline]
+    #[cfg_attr(inline_hot_paths, inline(always))]
+    #[cfg_attr(not(inline_hot_paths), inline)]
     fn slice(&self, from: usize, count: usize, commands_term: Option<Term>) -> Entries<C> {
         let entries = match self {
             Self::Shared(entries) => return entries.slice(from, count),
             Self::Owned(entries) => &entries[from..entries.len().min(from.saturating_add(count))],
         };
-        match commands_term {
-            Some(term) if entries.len() > 1 => {
-                Entries::from_commands(term, entries.iter().map(Entry::clone_command))
-            }
-            _ => Entries::from_slice(entries),
+        match (commands_term, entries) {
+            (Some(_), [entry]) => Entries::one(entry.clone_command()),
+            (Some(term), _) => Entries::clone_commands(term, entries),
+            (None, _) => Entries::from_slice(entries),
         }
     }
 }
@@ -174,8 +174,9 @@ impl<C> Log<C> {
     #[cfg_attr(inline_hot_paths, inline(always))]
     pub(crate) fn run_from(&self, index: Index) -> &[Entry<C>] {
         match self.runs.last() {
-            Some((first, Run::Owned(entries))) if (*first..=self.last_index).contains(&index) => {
-                &entries[(index.0 - first.0) as usize..]
+            Some((first, Run::Owned(entries))) if *first <= index => {
+                let offset = usize::try_from(index.0 - first.0).unwrap_or(usize::MAX);
+                entries.get(offset..).unwrap_or_default()
             }
             _ => self.find_run_from(index),
         }
@@ -330,9 +331,9 @@ impl<C: Clone> Log<C> {
     /// of the last term. The log gets many short runs, so this suits one that is rarely read.
     #[inline(never)]
     pub(crate) fn append_shared(&mut self, previous: Index, entries: &mut Entries<C>) {
-        let commands_term = match entries.as_single() {
-            Some(Entry { term, payload: Payload::Command { .. } }) => Some(*term),
-            _ => entries.commands_term(),
+        let (commands_term, count) = match entries.as_single() {
+            Some(Entry { term, payload: Payload::Command { .. } }) => (Some(*term), 1),
+            _ => (entries.commands_term(), entries.len()),
         };
         // An empty log has no run for its last term yet.
         if previous != self.last_index
@@ -343,7 +344,7 @@ impl<C: Clone> Log<C> {
             return;
         }
 
-        self.last_index = previous.plus(entries.len());
+        self.last_index = previous.plus(count);
         self.runs.push((previous.next(), Run::Shared(std::mem::take(entries))));
     }
 

@@ -116,14 +116,7 @@ impl<C: Value, S: Value> Raft<C, S> {
         while self.last_applied < last {
             let first = self.last_applied.next();
             // `shared_entries` may stop early, at the end of the chunk that holds `first`.
-            let entries = if first == last {
-                self.storage
-                    .log
-                    .get(last)
-                    .map_or_else(Entries::empty, |entry| Entries::one(entry.clone()))
-            } else {
-                self.storage.log.shared_entries(first, last)
-            };
+            let entries = self.storage.log.shared_entries(first, last);
             if entries.is_empty() {
                 break;
             }

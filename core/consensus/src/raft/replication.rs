@@ -255,6 +255,7 @@ impl<C: Value, S: Value> Raft<C, S> {
         }
     }
 
+    #[cfg_attr(inline_hot_paths, inline(always))]
     fn send_append(
         &self,
         peer_index: usize,

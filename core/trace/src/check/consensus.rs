@@ -43,9 +43,19 @@ impl EntryDigest {
 /// The state of a replica at its last check.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Hash)]
 struct ReplicaSnapshot {
-    status: Status,
+    role: Role,
+    term: Term,
+    commit: Index,
+    last: Index,
     /// The term of the replica's last log entry.
     last_term: Term,
+}
+
+/// The indexes up to which earlier checks have covered a replica's log and its commits.
+#[derive(Clone, Copy)]
+struct Checked {
+    last: Index,
+    commit: Index,
 }
 
 /// The part of a replica that a [`LogChecker`] reads. Every [`Protocol`] has it.
@@ -147,47 +157,78 @@ impl LogChecker {
     ///
     /// # Errors
     /// Returns an error if the step violated an invariant.
-    #[inline]
+    #[cfg_attr(inline_hot_paths, inline(always))]
     pub fn check_replica<P: CheckedReplica>(
         &mut self,
         id: ReplicaId,
         replica: &P,
     ) -> Result<(), Violation> {
-        let status = replica.checked_status();
-        let snapshot = ReplicaSnapshot {
-            status,
-            last_term: replica.entry_term(status.last).unwrap_or_default(),
+        let Status { role, term, commit, last, .. } = replica.checked_status();
+        let checked = match self.replicas.get_mut(usize::from(id.0)) {
+            // Most steps keep the role and all entries.
+            Some(snapshot)
+                if snapshot.role == role
+                    && snapshot.term == term
+                    && replica.entry_term(snapshot.last) == Some(snapshot.last_term) =>
+            {
+                let checked = Checked { last: snapshot.last, commit: snapshot.commit };
+                if checked.last == last && checked.commit == commit {
+                    return check_protocol_invariants(id, replica, term);
+                }
+                let last_term = replica.entry_term(last).unwrap_or_default();
+                *snapshot = ReplicaSnapshot { commit, last, last_term, ..*snapshot };
+                checked
+            }
+            _ => self.check_transition(id, replica)?,
         };
-        // Most messages change neither a role nor a log.
-        if self.replicas.get(usize::from(id.0)) != Some(&snapshot) {
-            return self.check_change(id, replica, snapshot);
+
+        let violation = |invariant, index| Violation { invariant, replica: id, term, index };
+        if checked.last < last && replica.promises_log_matching() {
+            self.check_log_matching(replica, checked.last, last)
+                .map_err(|index| violation(Invariant::LogMatching, index))?;
         }
-        let violation =
-            |invariant| Violation { invariant, replica: id, term: status.term, index: Index::ZERO };
-        replica.violated_invariant().map_or(Ok(()), |invariant| Err(violation(invariant)))
+        check_protocol_invariants(id, replica, term)?;
+        if checked.commit < commit {
+            let before = checked.commit.max(replica.checked_status().base);
+            self.check_commits(replica, before, commit, term)
+                .map_err(|index| violation(Invariant::StateMachineSafety, index))?;
+        }
+        Ok(())
     }
 
+    /// Checks the invariants of leaders for a replica that may have changed its role or its term,
+    /// or lost entries. Returns what the other checks may skip.
+    #[cold]
     #[inline(never)]
-    fn check_change(
+    fn check_transition(
         &mut self,
         id: ReplicaId,
         replica: &impl CheckedReplica,
-        snapshot: ReplicaSnapshot,
-    ) -> Result<(), Violation> {
+    ) -> Result<Checked, Violation> {
         let position = usize::from(id.0);
-        let status = snapshot.status;
+        let status = replica.checked_status();
+        let snapshot = ReplicaSnapshot {
+            role: status.role,
+            term: status.term,
+            commit: status.commit,
+            last: status.last,
+            last_term: replica.entry_term(status.last).unwrap_or_default(),
+        };
+        if self.replicas.get(position) == Some(&snapshot) {
+            return Ok(Checked { last: status.last, commit: status.commit });
+        }
+
         if self.replicas.len() <= position {
             self.replicas.resize(position + 1, ReplicaSnapshot::default());
         }
         let violation =
             |invariant, index| Violation { invariant, replica: id, term: status.term, index };
         let before = std::mem::replace(&mut self.replicas[position], snapshot);
-        let old_status = before.status;
-        let last = before.status.last;
+        let last = before.last;
         let keeps_old_entries = replica.entry_term(last) == Some(before.last_term);
 
         let is_leader = status.role == Role::Leader;
-        let was_leader = old_status.role == Role::Leader && old_status.term == status.term;
+        let was_leader = before.role == Role::Leader && before.term == status.term;
         // Compaction only removes entries from the front of the log, up to index `status.base`.
         if is_leader && was_leader && last > status.base && !keeps_old_entries {
             return Err(violation(Invariant::LeaderAppendOnly, last));
@@ -196,8 +237,7 @@ impl LogChecker {
             let has_led = self.leaders.last() == Some(&(status.term, id));
             self.record_leader(id, status.term)
                 .map_err(|()| violation(Invariant::ElectionSafety, Index::ZERO))?;
-            let leaders =
-                self.replicas.iter().filter(|snapshot| snapshot.status.role == Role::Leader);
+            let leaders = self.replicas.iter().filter(|snapshot| snapshot.role == Role::Leader);
             if replica.holds_lease() && leaders.count() > 1 {
                 return Err(violation(Invariant::OneLease, Index::ZERO));
             }
@@ -207,20 +247,8 @@ impl LogChecker {
             }
         }
 
-        let from = if keeps_old_entries { last } else { status.base };
-        if from < status.last && replica.promises_log_matching() {
-            self.check_log_matching(replica, from, status.last)
-                .map_err(|index| violation(Invariant::LogMatching, index))?;
-        }
-
-        if let Some(invariant) = replica.violated_invariant() {
-            return Err(violation(invariant, Index::ZERO));
-        }
-        if status.commit <= old_status.commit {
-            return Ok(());
-        }
-        self.check_commits(replica, old_status.commit, &status)
-            .map_err(|index| violation(Invariant::StateMachineSafety, index))
+        let last = if keeps_old_entries { last } else { status.base };
+        Ok(Checked { last, commit: before.commit })
     }
 
     /// Resets the recorded state of replica `id`, which crashed and lost its memory.
@@ -235,7 +263,7 @@ impl LogChecker {
     pub fn record_rewrite(&mut self, id: ReplicaId) {
         if let Some(snapshot) = self.replicas.get_mut(usize::from(id.0)) {
             snapshot.last_term = Term(u64::MAX);
-            snapshot.status.commit = Index::ZERO;
+            snapshot.commit = Index::ZERO;
         }
     }
 
@@ -243,7 +271,7 @@ impl LogChecker {
     /// by itself had counted them as committed, but nothing after `applied` was acknowledged.
     pub fn retract_commits(&mut self, applied: Index) {
         let last_committed =
-            self.replicas.iter().map(|snapshot| snapshot.status.commit).fold(applied, Index::max);
+            self.replicas.iter().map(|snapshot| snapshot.commit).fold(applied, Index::max);
         self.committed.truncate(last_committed.next().since(self.committed_first) as usize);
     }
 
@@ -281,6 +309,7 @@ impl LogChecker {
 
     /// Records the entries after `from` and compares those seen before. Returns the index of a
     /// mismatch as the error.
+    #[cfg_attr(inline_hot_paths, inline(always))]
     fn check_log_matching(
         &mut self,
         replica: &impl CheckedReplica,
@@ -288,46 +317,54 @@ impl LogChecker {
         last: Index,
     ) -> Result<(), Index> {
         let mut index = from.max(Index(last.0.saturating_sub(ENTRIES_MAX as u64)));
-        let link_after = |index| replica.entry_term(index).map_or(0, |term| term.0.wrapping_add(1));
-        let mut link = link_after(index);
         while index < last {
-            let first = index.next();
-            let records = replica.entry_digests(first, last).map(|(term, payload)| {
-                index = index.next();
-                let link = std::mem::replace(&mut link, term.0.wrapping_add(1));
-                (index, EntryDigest::linked(term, payload, link))
-            });
-
-            match self.entries.last() {
-                Some(&(newest, _)) if newest >= first => {
-                    // As long as no index has two terms, the records are consecutive.
-                    let count = newest.since(first) as usize + 1;
-                    let mut position = self.entries.len().wrapping_sub(count);
-                    for record in records {
-                        if self.entries.get(position) != Some(&record) {
-                            self.search_and_compare(record)?;
-                        }
-                        position = position.wrapping_add(1);
-                    }
-                }
-                _ => {
-                    for record in records {
-                        self.entries.push(record);
-                    }
-                }
-            }
-
-            let is_missing = index < first;
-            if is_missing {
-                index = first;
-                link = link_after(index);
-            }
+            index = self.check_next_entries(replica, index, last)?;
         }
 
         while self.entries.len() > 2 * ENTRIES_MAX {
             self.entries.pop_front();
         }
         Ok(())
+    }
+
+    /// Records or compares one or more entries after `previous`, up to `last`, or skips one that
+    /// the log lacks. Returns the last index that it has handled.
+    #[inline(never)]
+    fn check_next_entries(
+        &mut self,
+        replica: &impl CheckedReplica,
+        previous: Index,
+        last: Index,
+    ) -> Result<Index, Index> {
+        let first = previous.next();
+        let mut index = previous;
+        let mut link = replica.entry_term(previous).map_or(0, |term| term.0.wrapping_add(1));
+        let records = replica.entry_digests(first, last).map(|(term, payload)| {
+            index = index.next();
+            let link = std::mem::replace(&mut link, term.0.wrapping_add(1));
+            (index, EntryDigest::linked(term, payload, link))
+        });
+
+        match self.entries.last() {
+            Some(&(newest, _)) if newest >= first => {
+                // As long as no index has two terms, the records are consecutive.
+                let count = (newest.0 - previous.0) as usize;
+                let position = self.entries.len().saturating_sub(count);
+                let mut recorded = self.entries[position..].iter();
+                for record in records {
+                    if recorded.next() != Some(&record) {
+                        let (index, _) = record;
+                        return self.search_and_compare(record).map(|()| index);
+                    }
+                }
+            }
+            _ => {
+                for record in records {
+                    self.entries.push(record);
+                }
+            }
+        }
+        Ok(index.max(first))
     }
 
     /// Compares an entry with the recorded one of the same index and term, or records it.
@@ -349,44 +386,22 @@ impl LogChecker {
 
     /// Records the entries that `replica` committed after index `before`, and compares those that
     /// others committed too.
+    #[cfg_attr(inline_hot_paths, inline(always))]
     fn check_commits(
         &mut self,
         replica: &impl CheckedReplica,
         before: Index,
-        status: &Status,
+        commit: Index,
+        term: Term,
     ) -> Result<(), Index> {
-        let mut index = self.committed_first.max(status.base.next()).max(before.next());
-        while index <= status.commit {
-            let first = index;
-            let mut digests = replica
-                .entry_digests(first, status.commit)
-                .map(|(term, hash)| EntryDigest { term, hash });
-
-            let position = (index.0 - self.committed_first.0) as usize;
-            let recorded = self.committed[..].get(position..).unwrap_or_default();
-            for (other, entry_digest) in recorded.iter().zip(&mut digests) {
-                if *other != entry_digest {
-                    return Err(index);
-                }
-                index = index.next();
-            }
-
-            for entry_digest in digests {
-                // A snapshot took this replica beyond every log seen so far, so restart the record
-                // here.
-                if index == first && position > self.committed.len() {
-                    self.committed.truncate(0);
-                    self.committed_first = index;
-                }
-                self.committed.push(entry_digest);
-                self.committed_in = status.term;
-                index = index.next();
-            }
-
-            let is_missing = index == first;
+        let mut index = self.committed_first.max(before.next());
+        while index <= commit {
+            let next = self.check_next_commits(replica, index, commit, term)?;
+            let is_missing = next == index;
             if is_missing {
                 break;
             }
+            index = next;
         }
 
         while self.committed.len() > ENTRIES_MAX {
@@ -395,20 +410,76 @@ impl LogChecker {
         }
         Ok(())
     }
+
+    /// Records or compares one or more committed entries from `first` to `commit`, or none if the
+    /// log lacks `first`. Returns the first index that it has not handled.
+    #[inline(never)]
+    fn check_next_commits(
+        &mut self,
+        replica: &impl CheckedReplica,
+        first: Index,
+        commit: Index,
+        term: Term,
+    ) -> Result<Index, Index> {
+        let digests =
+            replica.entry_digests(first, commit).map(|(term, hash)| EntryDigest { term, hash });
+        let position = (first.0 - self.committed_first.0) as usize;
+        let mut index = first;
+
+        if position < self.committed.len() {
+            for (other, entry_digest) in self.committed[position..].iter().zip(digests) {
+                if *other != entry_digest {
+                    return Err(index);
+                }
+                index = index.next();
+            }
+            return Ok(index);
+        }
+
+        // A snapshot took this replica beyond every log seen so far, so restart the record here.
+        if position > self.committed.len() && replica.entry_digest(first).is_some() {
+            self.committed.truncate(0);
+            self.committed_first = first;
+        }
+        for entry_digest in digests {
+            self.committed.push(entry_digest);
+            self.committed_in = term;
+            index = index.next();
+        }
+        Ok(index)
+    }
+}
+
+/// Checks the invariants that the protocol of `replica` defines itself.
+#[inline]
+fn check_protocol_invariants(
+    id: ReplicaId,
+    replica: &impl CheckedReplica,
+    term: Term,
+) -> Result<(), Violation> {
+    match replica.violated_invariant() {
+        Some(invariant) => Err(Violation { invariant, replica: id, term, index: Index::ZERO }),
+        None => Ok(()),
+    }
 }
 
 /// Hashes a payload. Kept out of line so that the derived `Hash` has one caller, is inlined there,
 /// and keeps its state in a register.
 #[inline(never)]
 fn digest(payload: &Payload<impl Hash>) -> u64 {
-    // A word of the stamp shares its step of the hash with the variant, and the others share one.
-    let pair = |high: u32, low: u32| u64::from(high) << 32 | u64::from(low);
+    let Payload::Command { stamp: Stamp { session, serial, unanswered }, command } = payload else {
+        return digest_without_command(payload);
+    };
+    // Two words of the stamp share a step of the hash.
+    hash_of(&(unanswered, u64::from(*serial) << 32 | u64::from(session.0), command))
+}
+
+/// Hashes a no-op or a membership. The first word is larger than that of any command.
+#[cold]
+fn digest_without_command<C>(payload: &Payload<C>) -> u64 {
     match payload {
-        Payload::Noop => hash_of(&pair(1, 0)),
-        Payload::Command { stamp: Stamp { session, serial, unanswered }, command } => {
-            hash_of(&(pair(2, *unanswered), pair(*serial, session.0), command))
-        }
-        Payload::Membership(membership) => hash_of(&(pair(3, 0), membership)),
+        Payload::Membership(membership) => hash_of(&(2_u64 << 32, membership)),
+        _ => hash_of(&(1_u64 << 32)),
     }
 }
 

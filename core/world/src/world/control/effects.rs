@@ -25,8 +25,8 @@ use std::sync::Arc;
 use switchyard_base::event_queue::EventRank;
 use switchyard_base::ids::{ReplicaId, Seq};
 use switchyard_consensus::{
-    Effect, Host, Hosted, Index, IntoAny, Member, Outbox, Protocol, ProtocolParams as _,
-    Reason as _, Refusal, Request, Response, Role, Term,
+    Effect, EffectKinds, Host, Hosted, Index, IntoAny, Member, Outbox, Protocol,
+    ProtocolParams as _, Reason as _, Refusal, Request, Response, Role, Term,
 };
 use switchyard_trace::trace::{AnySink, Site};
 
@@ -106,7 +106,8 @@ impl World {
     }
 
     /// Lets the replica of `control` handle a request.
-    #[inline]
+    #[cfg_attr(inline_request_paths, inline(always))]
+    #[cfg_attr(not(inline_request_paths), inline)]
     pub(in crate::world) fn step_on_request(
         &mut self,
         control: ReplicaId,
@@ -133,14 +134,8 @@ impl World {
     ) {
         self.process_outbox(control, &mut out, led_term, cause, sink);
 
-        let Some((plane, hosted)) = self
-            .control_plane
-            .replicated
-            .as_mut()
-            .zip(self.control_plane.nodes[control.index()].hosted())
-        else {
-            return;
-        };
+        let Some(hosted) = self.control_plane.nodes[control.index()].hosted() else { return };
+        let Some(plane) = &mut self.control_plane.replicated else { return };
         hosted.out = Some(out);
         let replica = &hosted.replica;
 
@@ -178,51 +173,16 @@ impl World {
         mut cause: Option<Seq>,
         sink: &mut AnySink<'_>,
     ) {
-        let common_timeouts = self.common_timeouts();
-        let mut node = &mut self.control_plane.nodes[control.index()];
-        let Some(replica) = node.replica.as_deref_mut() else { return out.clear() };
-
-        let mut has_writes = false;
-        let mut has_responses = false;
-        let mut has_deferrable = false;
-        for effect in out.effects() {
-            match *effect {
-                // Skip a note that adds nothing to the messages around it.
-                Effect::Note(ref note) if !note.is_news() => {}
-                Effect::Note(ref note) => {
-                    let event =
-                        self.timeline.emit_note::<P>(sink, Site::Control(control), cause, note);
-                    let causes_later_effects = note.leads_on();
-                    if causes_later_effects {
-                        cause = Some(event);
-                    }
-                }
-                Effect::SetTimer { timer, min, max } => replica.set_timer(
-                    control,
-                    P::any_timer(timer),
-                    [min, max],
-                    common_timeouts,
-                    &mut self.timeline,
-                ),
-                Effect::CancelTimer(timer) => {
-                    replica.cancel_timer(P::any_timer(timer), &mut self.timeline)
-                }
-                Effect::Persist(_) => {
-                    has_writes = true;
-                    has_deferrable = true;
-                }
-                Effect::Respond(_) => {
-                    has_responses = true;
-                    has_deferrable = true;
-                }
-                _ => has_deferrable = true,
-            }
+        if out.may_have_immediate_effects() {
+            cause = self.perform_immediate_effects(control, out, cause, sink);
         }
 
+        let mut node = &mut self.control_plane.nodes[control.index()];
         if node.must_step_down(control, led_term) {
             self.step_down(control, cause, sink);
             node = &mut self.control_plane.nodes[control.index()];
         }
+        let EffectKinds { has_deferrable, has_writes, has_responses, .. } = out.kinds();
         if !has_deferrable {
             // Notes and timers own nothing, so there is nothing to drop.
             return std::mem::forget(out.drain());
@@ -246,6 +206,49 @@ impl World {
             self.handle_responses(control, out, cause, sink);
         }
         self.execute_effects(control, out, cause, sink);
+    }
+
+    /// Emits the notes in `out`, and sets and cancels its timers. Returns the trace event that
+    /// causes the other effects.
+    #[cfg_attr(inline_request_paths, inline(always))]
+    #[cfg_attr(not(inline_request_paths), inline)]
+    fn perform_immediate_effects<P: LedgerProtocol>(
+        &mut self,
+        control: ReplicaId,
+        out: &Outbox<P>,
+        mut cause: Option<Seq>,
+        sink: &mut AnySink<'_>,
+    ) -> Option<Seq> {
+        let common_timeouts = self.common_timeouts();
+        let node = &mut self.control_plane.nodes[control.index()];
+        let Some(replica) = node.replica.as_deref_mut() else { return cause };
+
+        for effect in out.effects() {
+            match *effect {
+                // Skip a note that adds nothing to the messages around it.
+                Effect::Note(ref note) if !note.is_news() => {}
+                Effect::Note(ref note) => {
+                    let event =
+                        self.timeline.emit_note::<P>(sink, Site::Control(control), cause, note);
+                    let causes_later_effects = note.leads_on();
+                    if causes_later_effects {
+                        cause = Some(event);
+                    }
+                }
+                Effect::SetTimer { timer, min, max } => replica.set_timer(
+                    control,
+                    P::any_timer(timer),
+                    [min, max],
+                    common_timeouts,
+                    &mut self.timeline,
+                ),
+                Effect::CancelTimer(timer) => {
+                    replica.cancel_timer(P::any_timer(timer), &mut self.timeline)
+                }
+                _ => {}
+            }
+        }
+        cause
     }
 
     /// Stops a node that serves. It is out of line, so that other steps borrow no `ReplicaHost`.
@@ -352,13 +355,7 @@ impl World {
         for effect in out.effects_mut() {
             match *effect {
                 Effect::Persist(_) => self.persist(control, effect),
-                Effect::Send { to, .. } => self.send_protocol_packet(
-                    [control, to],
-                    #[inline(always)]
-                    || take_message(effect),
-                    cause,
-                    sink,
-                ),
+                Effect::Send { to, .. } => self.send_message([control, to], effect, cause, sink),
                 Effect::Apply { first, ref entries } if entries.is_empty() => {
                     self.control_plane.defer_entries(control, first.previous())
                 }
@@ -387,6 +384,25 @@ impl World {
         if let Some(request) = snapshot {
             self.step_on_request(control, request, cause, sink);
         }
+    }
+
+    /// Performs an [`Effect::Send`], and takes its message. Inlined, it would make every step
+    /// prepare for it, and leave too few registers for either.
+    #[cfg_attr(inline_request_paths, inline(never))]
+    fn send_message<P: LedgerProtocol>(
+        &mut self,
+        route: [ReplicaId; 2],
+        effect: &mut Effect<P>,
+        cause: Option<Seq>,
+        sink: &mut AnySink<'_>,
+    ) {
+        self.send_protocol_packet(
+            route,
+            #[inline(always)]
+            || take_message(effect),
+            cause,
+            sink,
+        );
     }
 
     /// Performs an [`Effect::Persist`], and takes its write.
