@@ -572,7 +572,7 @@ impl World {
 
     #[inline]
     fn must_decide(&self) -> bool {
-        self.workers.has_undecided() || self.control_plane.has_undecided()
+        self.workers.has_undecided() || self.control_plane.undecided_control().is_some()
     }
 
     #[inline]

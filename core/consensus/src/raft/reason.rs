@@ -190,37 +190,6 @@ pub enum Why {
     Ignored { from: Option<ReplicaId>, term: Term, timer: Option<Timer> },
 }
 
-#[cfg(inline_hot_paths)]
-impl Why {
-    /// Hashes like the derived [`Hash`], which it shadows. The reasons that replication gives for
-    /// every entry are hashed inline, without a call or the jump table of all variants.
-    #[doc(hidden)]
-    #[allow(clippy::should_implement_trait)]
-    #[inline(always)]
-    pub fn hash<H: std::hash::Hasher>(&self, state: &mut H) {
-        use std::hash::Hash;
-
-        macro_rules! hash_variants {
-            ($($variant:ident { $($field:ident),+ })+) => {
-                match self {
-                    $(Self::$variant { $($field),+ } => {
-                        std::mem::discriminant(self).hash(state);
-                        $($field.hash(state);)+
-                    })+
-                    _ => Hash::hash(self, state),
-                }
-            };
-        }
-        hash_variants! {
-            AppendAccepted { leader, prev_log_index, match_index, cut_after }
-            AppendRejected { leader, rule, term, prev_log_index, prev_log_term, own_term, hint }
-            CommitAdvanced { from, to, term }
-            CommitLearned { from, to, leader_commit }
-            Ignored { from, term, timer }
-        }
-    }
-}
-
 impl Reason for Why {
     /// Returns the protocol-independent meaning of the decision.
     fn milestone(&self) -> DecisionKind {
@@ -264,37 +233,5 @@ impl Reason for Why {
     fn is_news(&self) -> bool {
         !matches!(self, Self::AppendAccepted { prev_log_index, match_index, cut_after: None, .. }
             if prev_log_index == match_index)
-    }
-}
-
-#[cfg(test)]
-mod tests {
-    use super::*;
-    use std::hash::{DefaultHasher, Hash, Hasher};
-
-    #[test]
-    fn inline_hash_equals_the_derived_one() {
-        let (leader, term, from, to) = (ReplicaId(1), Term(2), Index(3), Index(4));
-        let reasons = [
-            Why::AppendAccepted { leader, prev_log_index: from, match_index: to, cut_after: None },
-            Why::AppendRejected {
-                leader,
-                rule: AppendRule::TermDiffers,
-                term,
-                prev_log_index: from,
-                prev_log_term: Term(5),
-                own_term: Some(Term(6)),
-                hint: Some((to, Term(7))),
-            },
-            Why::CommitAdvanced { from, to, term },
-            Why::CommitLearned { from, to, leader_commit: Index(5) },
-            Why::Ignored { from: Some(leader), term, timer: Some(Timer::Heartbeat) },
-        ];
-        for reason in reasons {
-            let (mut inline, mut derived) = (DefaultHasher::new(), DefaultHasher::new());
-            reason.hash(&mut inline);
-            Hash::hash(&reason, &mut derived);
-            assert_eq!(inline.finish(), derived.finish(), "{reason:?}");
-        }
     }
 }

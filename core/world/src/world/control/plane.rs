@@ -98,19 +98,6 @@ impl ControlPlane {
             .then_some(control)
     }
 
-    /// Returns whether any dispatcher has a decision to make.
-    #[inline]
-    pub fn has_undecided(&self) -> bool {
-        match &self.nodes[..] {
-            [first, second, third] if cfg!(inline_request_paths) => {
-                first.dispatcher.needs_decision
-                    | second.dispatcher.needs_decision
-                    | third.dispatcher.needs_decision
-            }
-            _ => self.undecided_control().is_some(),
-        }
-    }
-
     /// Returns the first control node whose dispatcher has a decision to make.
     #[inline]
     pub fn undecided_control(&self) -> Option<ReplicaId> {
