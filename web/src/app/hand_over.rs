@@ -36,7 +36,7 @@ const FUNCTION_NAME: &str = "switchyardHandOver";
 /// The attribute that tells the playground that the keyboard's focus was in the small program.
 const FOCUS_ATTRIBUTE: &str = "data-had-focus";
 
-/// What the small program keeps for the playground.
+/// The requests and files that the small program keeps for the playground.
 #[derive(Default)]
 pub(super) struct HandOver {
     requests: Vec<Request>,
@@ -91,7 +91,7 @@ pub(super) struct State {
     files: Vec<File>,
 }
 
-/// What the small program shows.
+/// The subject that the small program shows.
 #[derive(Serialize, Deserialize)]
 enum Subject {
     Run,
