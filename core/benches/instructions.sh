@@ -39,7 +39,7 @@ check() {
   [[ $(uname -m) != x86_64 ]] || ((count <= $2)) || status=1
 }
 
-check "a task through one server" 4700 per_task 100000 mm1.yaml
+check "a task through one server" 4650 per_task 100000 mm1.yaml
 check "a task under Raft on 3 nodes" 27000 per_task 20000 raft.yaml --set until=30s
 check "a request through three tiers on 5 nodes" 14000 per_request 1
 check "a request through three tiers on 500 nodes" $((count * 13 / 10)) per_request 100
