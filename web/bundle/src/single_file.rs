@@ -57,17 +57,21 @@ pub fn write(root: &Path, dist: &Path, profile: Profile) -> Result<()> {
     let gzip_file = |file: &str| sizes::gzipped(&fs::read(dist.join(file))?, level);
     let program = gzip_file(&loader_path("data-wasm")?)?;
     // The interpreter of scripted policies is a wasm program of its own.
-    let interpreter = gzip_file(&(resolve(worker_stem) + INTERPRETER_SUFFIX))?;
+    let interpreter_file = resolve(worker_stem) + INTERPRETER_SUFFIX;
 
     // The unpacker is the wasm program that decodes LZMA.
-    let mut parts = match write_unpacker(root, dist, profile)? {
+    let parts = match write_unpacker(root, dist, profile)? {
         Some(decoder) => {
             let lzma_program = fs::read(dist.join(loader_path("data-wasm")? + LZMA_SUFFIX))?;
-            vec![("decoder", gzip_file(&decoder)?), ("program", lzma_program)]
+            let interpreter = switchyard_unpack::pack(&fs::read(dist.join(interpreter_file))?)?;
+            vec![
+                ("decoder", gzip_file(&decoder)?),
+                ("program", lzma_program),
+                ("interpreter", interpreter),
+            ]
         }
-        None => vec![("program", program.clone())],
+        None => vec![("program", program.clone()), ("interpreter", gzip_file(&interpreter_file)?)],
     };
-    parts.push(("interpreter", interpreter));
     let template = template(dist, &files, &script, &parts)?;
 
     let loaded = files
