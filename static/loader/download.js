@@ -8,6 +8,8 @@ const PROGRAMS = "switchyard-programs ";
 const UNPACKER = "";
 /** So many packed bytes take a few milliseconds. */
 const PIECE = 32_768;
+/** A program is at least about this many times as large as its packed copy. */
+const PACKING_RATIO = 3.4;
 
 /**
  * @typedef {object} Watcher
@@ -75,11 +77,13 @@ async function opened(address) {
  * @param {(bytes: number) => void} [onBytes]
  */
 async function download(address, onBytes) {
-  const content = (UNPACKER && (await unpacked(address).catch(() => undefined))) || (await body(address));
-  let bytes = 0;
+  // The decoder returns blocks of 2 MB, so the progress between them is estimated from the packed bytes.
+  let [bytes, estimate] = [0, 0];
+  const onPiece = (/** @type {number} */ length) => onBytes?.(Math.max(bytes, (estimate += PACKING_RATIO * length)));
+  const content = (UNPACKER && (await unpacked(address, onPiece).catch(() => undefined))) || (await body(address));
   const counter = new TransformStream({
     transform(chunk, stream) {
-      onBytes?.((bytes += chunk.length));
+      onBytes?.(Math.max((bytes += chunk.length), estimate));
       stream.enqueue(chunk);
     },
   });
@@ -113,15 +117,18 @@ function takeBegunDownload(address) {
 /**
  * The program out of its packed copy. Some hosts refuse a file whose ending they do not know.
  * @param {string} address
+ * @param {(length: number) => void} onPiece is called with the length of each packed piece
  */
-async function unpacked(address) {
+async function unpacked(address, onPiece) {
   const decoder = body(new URL(UNPACKER, address)).then((bytes) => WebAssembly.instantiateStreaming(typed(bytes)));
   const [packed, { instance }] = await Promise.all([body(`${address}.lzma2`), decoder]);
   /** @type {TransformStream<Uint8Array, Uint8Array>} */
   const unpacking = new TransformStream({
     async transform(chunk, stream) {
       for (let start = 0; start < chunk.length; start += PIECE) {
-        stream.enqueue(unpackPiece(instance, chunk.subarray(start, start + PIECE)));
+        const piece = chunk.subarray(start, start + PIECE);
+        stream.enqueue(unpackPiece(instance, piece));
+        onPiece(piece.length);
         await nextTask();
       }
     },

@@ -92,7 +92,7 @@ async fn loading_screen_shows_headline_poster_and_progress_and_replays_a_click()
         load_with_stalled_download(page, "play/").await?;
         wait_for_text(page, ".waiting .lead p", scenario_headline(Lang::En, "raft-sandbox").context("the scenario has a headline")?)
             .await?;
-        // Progress counts decompressed bytes, and the compression ratio varies within the module.
+        // The progress of a packed program is an estimate.
         let is_partly_loaded = "return /(3|4)[0-9] %/.test(document.querySelector('.waiting .loading').textContent) || null";
         page.wait_for("about 40 %", async || page.evaluate::<Option<bool>>(is_partly_loaded, Vec::new()).await).await?;
         wait_for_poster(page).await?;
