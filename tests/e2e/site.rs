@@ -76,8 +76,15 @@ async fn every_page_reads_without_a_script() -> Result<()> {
             page.client.goto(&format!("{}{path}", page.address)).await?;
             let summary: PageSummary = page.evaluate(SUMMARISE_PAGE, Vec::new()).await?;
             // Pages that only offer a choice of language have little text.
-            let sections =
-                ["scenarios", "learn", "reference", "manual", "embed/guide", "development"];
+            let sections = [
+                "scenarios",
+                "learn",
+                "homework",
+                "reference",
+                "manual",
+                "embed/guide",
+                "development",
+            ];
             let min_letters =
                 if sections.iter().any(|section| *path == format!("{section}/index.html")) {
                     15

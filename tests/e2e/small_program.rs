@@ -216,8 +216,7 @@ async fn leaving_the_story_opens_the_sandbox_in_the_playground() -> Result<()> {
 #[ignore = "with --all"]
 async fn a_key_for_a_missing_part_is_handed_over_with_its_node() -> Result<()> {
     compare_journeys("small_drain", async |page, program| {
-        page.load("play/#story=raft&step=5").await?;
-        wait_for_step(page, 5).await?;
+        page.load("embed/#scenario=raft-sandbox&at=10s&views=headline,stage").await?;
         page.click("worker-w1").await?;
         page.find("card").await?;
         page.press(&[Key::Escape]).await?;

@@ -43,7 +43,7 @@ const QUESTIONS_MAX: usize = 250_000;
 /// The gzip budget of the script for the custom HTML element that embeds a simulation as a figure.
 const ELEMENT_MAX: usize = 6_000;
 /// The gzip budget of a single-file figure, including the interpreter but not the run or the font.
-const SINGLE_FILE_MAX: usize = 2_810_000;
+const SINGLE_FILE_MAX: usize = 2_775_000;
 /// The style sheet with the font, which all pages share and which has a budget of its own.
 const FONT_FILE: &str = "font.css";
 /// The gzip budget of the font.
