@@ -13,7 +13,7 @@
 
 use crate::ledger::{Command, Ledger};
 use crate::world::control::host::{Message, Process};
-use crate::world::control::node::{ControlNode, HeldEffects};
+use crate::world::control::node::{ControlNode, HeldEffects, term_led};
 use crate::world::control::plane::ControlPlane;
 use crate::world::network::datagram::PacketContent;
 use crate::world::network::link::Network;
@@ -26,7 +26,7 @@ use switchyard_base::event_queue::EventRank;
 use switchyard_base::ids::{ReplicaId, Seq};
 use switchyard_consensus::{
     Effect, EffectKinds, Host, Hosted, Index, IntoAny, Member, Outbox, Protocol,
-    ProtocolParams as _, Reason as _, Refusal, Request, Response, Role, Term,
+    ProtocolParams as _, Reason as _, Refusal, Request, Response, Term,
 };
 use switchyard_trace::trace::{AnySink, Site};
 
@@ -71,8 +71,7 @@ impl Host<Process> for Step<'_, '_> {
         out.keep_notes(sink.is_enabled);
         handler(replica, &mut out);
 
-        let status = replica.status();
-        let led_term = (status.role == Role::Leader).then_some(status.term);
+        let led_term = term_led(replica.status());
         world.finish_step(control, out, led_term, cause, sink);
     }
 }
@@ -144,6 +143,7 @@ impl World {
             probe.on_role(control, replica.status(), self.timeline.now);
         }
 
+        // The set is nearly always empty, which is quicker to test than a member.
         let has_recovered = !plane.recovering.is_empty()
             && plane.recovering.contains(control)
             && !replica.is_recovering();

@@ -21,7 +21,7 @@ use switchyard_base::event_queue::TimerId;
 use switchyard_base::ids::{RegionId, Seq};
 use switchyard_base::order::AscendingMap;
 use switchyard_base::rng::Rng;
-use switchyard_consensus::{AnyTimer, Index, Outbox, Protocol as _, RequestId, Role, Term};
+use switchyard_consensus::{AnyTimer, Index, Outbox, Protocol as _, RequestId, Role, Status, Term};
 use switchyard_trace::trace::DecisionCandidate;
 
 #[derive(Clone)]
@@ -198,10 +198,7 @@ impl Replica {
     /// Returns whether the replica considers itself the leader of `term`.
     #[cfg_attr(inline_hot_paths, inline(always))]
     pub fn leads_in(&self, term: Term) -> bool {
-        self.process.as_ref().is_some_and(|process| {
-            let status = process.status();
-            status.role == Role::Leader && status.term == term
-        })
+        self.process.as_ref().is_some_and(|process| term_led(process.status()) == Some(term))
     }
 
     /// Returns the number of entries that the log retains.
@@ -234,4 +231,10 @@ impl Replica {
     pub fn pending_write_count(&self) -> u32 {
         self.held_effects.iter().map(HeldEffects::write_count).sum::<usize>() as u32
     }
+}
+
+/// Returns the term that a replica with this `status` leads, if it leads one.
+#[inline]
+pub(super) fn term_led(status: Status) -> Option<Term> {
+    (status.role == Role::Leader).then_some(status.term)
 }

@@ -109,23 +109,23 @@ impl World {
     /// Offers the new snapshot of `control` to the other nodes, and defers its ledger if it may.
     /// Otherwise the ledger catches up, because the log is about to be compacted.
     fn keep_checkpoint(&mut self, control: ReplicaId, checkpoint: Checkpoint) {
-        let nodes_agree = self.nodes_agree();
+        let allows_replay = self.allows_replay();
         let Some(plane) = &mut self.control_plane.replicated else { return };
         let node = &mut self.control_plane.nodes[control.index()];
-        if nodes_agree {
+        if allows_replay {
             plane.latest_checkpoint = Some(checkpoint.clone());
         }
 
-        if nodes_agree && node.may_defer() && !plane.latest_ledger.is_shared_with(control) {
+        if allows_replay && node.may_defer() && !plane.latest_ledger.is_shared_with(control) {
             node.ledger = NodeLedger { current: Ledger::default(), checkpoint: Some(checkpoint) };
         } else {
             self.control_plane.catch_up_ledger(control);
         }
     }
 
-    /// Returns whether all nodes have the same ledger after the same index, and a deferred ledger
-    /// can be replayed from the log alone.
-    fn nodes_agree(&self) -> bool {
+    /// Returns whether this run may replay ledgers: all nodes have the same ledger after the same
+    /// index, the log alone suffices to rebuild it, and frequent snapshots keep a replay short.
+    fn allows_replay(&self) -> bool {
         let Some(plane) = &self.control_plane.replicated else { return false };
         let AnyParams::Raft(params) = &plane.params else { return false };
         let mut replicas = self.control_plane.nodes.iter().filter_map(|node| node.replica.as_ref());

@@ -89,7 +89,7 @@ impl World {
                 let Some(index) = control.replica.as_ref().map(|replica| replica.applied) else {
                     return;
                 };
-                // The ledger is the scheduler's replicated state machine.
+                // Unlike `snapshot_request`, this also snapshots a ledger that has not changed.
                 let state = Arc::new(Ledger::clone(&control.ledger));
                 let bytes = control.ledger.snapshot_bytes();
                 let request = Request::Snapshot { index, state, bytes };
