@@ -82,3 +82,29 @@ fn nothing_is_preempted_on_a_node_that_is_slower_than_a_free_one() {
                  {work: 30s, priority: 5, arrival: 2s}, {work: 1000s, priority: 1, arrival: 25s}";
     assert_eq!(ends(keys, tasks), [100.0, 21.0, 32.0, 110.0]);
 }
+
+/// A task whose I/O of 5 s begins after the first of its 2 s of work.
+const TASK_WITH_IO: &str = "{work: 2s, io_bursts: [{after: 1s, length: 5s}]}";
+
+#[test]
+fn a_change_of_discipline_at_the_instant_of_an_io_does_not_skip_it() {
+    for binding in BINDINGS {
+        for [before, after] in [["fcfs", "processor_sharing"], ["processor_sharing", "fcfs"]] {
+            let keys = format!(
+                "nodes: [{{count: 1}}], policies: {{binding: {binding}, queue: {before}}}, \
+                 script: [{{at: 1s, set_queue: {after}}}]"
+            );
+            assert_eq!(ends(&keys, TASK_WITH_IO), [7.0], "{keys}");
+        }
+    }
+}
+
+#[test]
+fn a_recall_at_the_instant_of_an_io_does_not_skip_it() {
+    // The first task starts at 0.2 s, and the recall for the second reaches it at 1.2 s. Its I/O
+    // ends at 6.2 s, and the new order takes 0.1 s.
+    let keys = "nodes: [{count: 1}], network: {latency: 100ms}, \
+                policies: {binding: late, queue: srtf}";
+    let tasks = format!("{TASK_WITH_IO}, {{arrival: 1s, work: 200ms}}");
+    assert_eq!(ends(keys, &tasks), [7.3, 1.6]);
+}

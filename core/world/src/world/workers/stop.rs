@@ -87,6 +87,10 @@ impl World {
         cause: Option<Seq>,
         sink: &mut AnySink<'_>,
     ) {
+        if return_reason == ReturnReason::Recalled && self.must_begin_io_first(id, index, rule) {
+            return self.block_on_io(id, index, sink);
+        }
+
         let now = self.timeline.now;
         let (mut item, start_event) = self.workers.deschedule(
             id,
@@ -139,6 +143,22 @@ impl World {
             self.runner().enqueue_local(id, item, reason);
         }
         self.workers.request_scheduling(id.node);
+    }
+
+    /// Returns whether a task that `rule` stops has reached an I/O at this very instant. The I/O
+    /// frees its processor too, and would be skipped if the task resumed from there.
+    fn must_begin_io_first(&self, id: ServerId, index: usize, rule: Rule) -> bool {
+        let server = &self.workers[id];
+        let running = &server.running[index];
+        let task = running.item.task;
+        let is_at_io = !running.work_left_at_next_io.is_zero()
+            && server.remaining_work(running, self.timeline.now) == running.work_left_at_next_io;
+
+        // An order takes a task off its worker even during an I/O, and a batch task rolls back.
+        is_at_io
+            && !self.batch_jobs.contains(task)
+            && (rule != Rule::Order
+                || self.workers.waits_centrally(id, task, &self.tasks, &self.active_policies))
     }
 
     /// Sends a task back to the dispatcher with its remaining work. Progress made in a killed
