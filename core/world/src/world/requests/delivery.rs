@@ -126,8 +126,10 @@ impl World {
         let requests = self.extensions.expect_requests_mut();
         let Some(attempt) = requests.attempts.get_mut(task) else { return };
 
-        // The queue repeats a message, and not its producer.
-        let site = if origin.is_message && attempt.number > 1 {
+        // The queue repeats a message. Its guard may also release one while the producer is down.
+        let is_from_queue = origin.is_message
+            && (attempt.number > 1 || !self.workers[origin.server.node].is_healthy());
+        let site = if is_from_queue {
             Site::Client(attempt.class)
         } else {
             Site::Worker(origin.server.node)
