@@ -164,10 +164,11 @@ fn many_combinations_of_tiers_satisfy_the_laws() {
 /// Regression seeds, in order: requests refused by a terminating container across a healed
 /// partition; a failure in flight to the client of a dead service; lottery scheduling in a replica
 /// whose first request follows a change of load balancer; a replica and a plain worker whose tasks
-/// end at the same time.
+/// end at the same time; a recall at the instant of an I/O; an order that a new leader repeats
+/// after a crash; a message that a guard releases while its producer is paused, or down.
 #[test]
 fn regression_seeds_have_consistent_metrics() {
-    for seed in [974, 3_005, 19_469, 759] {
+    for seed in [974, 3_005, 19_469, 759, 17_690, 14_807, 1_887, 16_433] {
         assert_eq!(laws::run_all(seed..seed + 1, || {}).failures, [""; 0]);
     }
 }

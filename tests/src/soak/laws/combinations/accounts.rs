@@ -53,7 +53,7 @@ impl Layer<'_> {
     ) -> Verdict {
         let started = self.tasks.iter().filter(|task| task.start.is_some());
         let total: Option<f64> =
-            started.map(|task| if task.was_requeued { None } else { time(task) }).sum();
+            started.map(|task| if task.was_interrupted { None } else { time(task) }).sum();
         let Some((usage, total)) = usage.zip(total) else { return Ok(false) };
         check_close("the busy time", usage.mean_busy * self.duration, total)
     }

@@ -235,12 +235,14 @@ exceptions:
   # A container that is no longer ready has no capacity, and one without a limit may exceed its
   # request. Under processor sharing, `holds_worker` limits nothing.
   the capacity of tiers: [services, processor sharing, changing discipline]
-  # A thread pool starts its requests later within an instant than a plain worker.
-  one thread equal to a held worker: [ties, web threads, two cores, cache beside web, io, queue]
+  # A thread pool starts its requests later within an instant than a plain worker. A probe waits for a
+  # thread, but not for a held worker.
+  one thread equal to a held worker: [ties, web threads, two cores, cache beside web, io, queue, hanging containers]
   # An endpoint that calls its own tier may deadlock.
   a cache that never evicts: [endpoints]
   a cache that never hits: [endpoints, cache, retry, caller fault, failing containers, hanging containers, isolation]
-  a call after a certain miss: [cache]
+  # With ties, a lookup can fall on the instant at which its key is stored.
+  a call after a certain miss: [cache, ties]
   an optional call that never fails: [queue limit, admit, guard, client, errors, caller fault, callee fault, link fault, services]
   the same balancer in every tier: [balance, shared nodes, cache beside web]
   # A tier's own servers order the events of one instant differently. Under a shared queue, they also
@@ -248,8 +250,10 @@ exceptions:
   the same discipline in every tier: [io, fast errors, queue, shared nodes, cache beside web]
   the same queue limit in every tier: [queue limit, shared nodes, cache beside web]
   the same admission in every class: [admit, endpoints]
-  the same guard in every class: [guard]
-  # A shared queue applies its limit at the end of an instant, and a replica's queue on arrival.
-  a shared queue of one replica: [ties, ejection, binding, network, control, queue, layout, services, caller fault, callee fault, link fault]
+  # An asynchronous call to a shared queue is a message, to which no pool and no client's policy applies.
+  the same guard in every class: [guard, asynchronous call, asynchronous pool]
+  # A shared queue also applies its limit at the end of an instant, and a replica's queue on arrival.
+  a shared queue of one replica: [asynchronous call, asynchronous pool, ties, ejection, binding, network, control, queue, layout,
+    services, caller fault, callee fault, link fault]
   avoid_failed with one replica: [autoscaler, scale to zero]
   on_crash without a crash: [central queue, caller fault, failing containers, hanging containers]

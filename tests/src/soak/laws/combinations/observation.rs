@@ -56,8 +56,10 @@ pub struct Task {
     pub arrival: f64,
     /// The number of times that a replica sent the task as a call.
     pub sends: u32,
-    /// Whether the task was taken off a replica to be assigned again.
-    pub was_requeued: bool,
+    /// Whether the task was taken off a replica, or lost with it.
+    pub was_interrupted: bool,
+    /// The node on which the task started last.
+    node: Option<NodeId>,
     pub start: Option<f64>,
     /// The time at which the task finished on its replica.
     pub finish: Option<f64>,
@@ -109,7 +111,8 @@ impl History {
                     work,
                     arrival: at,
                     sends: 0,
-                    was_requeued: false,
+                    was_interrupted: false,
+                    node: None,
                     start: None,
                     finish: None,
                     end: None,
@@ -122,10 +125,11 @@ impl History {
                 self.task(task).end.is_none()
             }
             EventKind::TaskRequeued { task, .. } => {
-                self.task(task).was_requeued = true;
+                self.task(task).was_interrupted = true;
                 self.task(task).end.is_none()
             }
-            EventKind::TaskStarted { task, .. } => {
+            EventKind::TaskStarted { task, node, .. } => {
+                self.task(task).node = Some(node);
                 self.task(task).start.get_or_insert(at);
                 !is_stopped
             }
@@ -136,7 +140,15 @@ impl History {
             EventKind::TaskCompleted { task, .. } | EventKind::TaskRejected { task, .. } => {
                 self.task(task).end.replace(at).is_none()
             }
-            EventKind::NodeCrashed { node, .. } | EventKind::NodePaused { node } => {
+            EventKind::NodeCrashed { node, .. } => {
+                // A new leader may repeat the order for such a task without requeueing it.
+                for task in self.tasks.values_mut() {
+                    task.was_interrupted |= task.node == Some(node) && task.finish.is_none();
+                }
+                self.stopped_nodes.insert(node);
+                true
+            }
+            EventKind::NodePaused { node } => {
                 self.stopped_nodes.insert(node);
                 true
             }
