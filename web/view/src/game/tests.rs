@@ -338,7 +338,7 @@ fn many_wins_by_other_moves_get_true_explanations() {
 fn assert_true_explanations(wins_per_level: usize) {
     for number in 4..=9 {
         let level = assignment(number);
-        let games = (0..1_000).map(|seed| (seed, play_randomly(&level, number, seed)));
+        let games = (0..5_000).map(|seed| (seed, play_randomly(&level, number, seed)));
         let is_other_win =
             |game: &Game| game.outcome() == Outcome::Won && game.moves().len() > game.level().par;
         let wins: Vec<_> =

@@ -268,6 +268,11 @@ fn verdict_claims(before: &Frame, after: &Frame, message: &MessageView) -> Vec<C
     let [old, new] = [before, after].map(|frame| &frame.replica(to).unwrap().replica);
     let delivery = EventKind::MessageDelivered { message: message.id, what: message.what };
     let has_arrived = after.trace().since(before.view.next).any(|event| event.kind == delivery);
+    let has_sent_accepted = after.trace().since(before.view.next).any(|event| {
+        let EventKind::MessageSent { to: receiver, what, .. } = event.kind else { return false };
+        (event.site, receiver) == (message.to, message.from)
+            && what.protocol_name() == Some("Accepted")
+    });
     let timer = after.replica(to).unwrap().election;
     let is_pre_vote = message.what.protocol_name() == Some("PreVote");
     let claims = [
@@ -275,7 +280,8 @@ fn verdict_claims(before: &Frame, after: &Frame, message: &MessageView) -> Vec<C
         ("will grant", is_pre_vote || new.voted_for == Some(from)),
         ("will take the lead", new.role == Role::Leader),
         ("will step down", new.role != Role::Leader),
-        ("will accept", new.leader == Some(from)),
+        ("will accept it", new.leader == Some(from)),
+        ("will accept the value", has_sent_accepted),
         ("will extend", new.last_index > old.last_index),
         ("will commit", new.commit_index > old.commit_index),
         ("will note that", new.peers != old.peers),
