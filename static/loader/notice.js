@@ -35,8 +35,11 @@ export function showFailureNotice(error, onRetry) {
   message.append(createPart("small", {}, error instanceof Error ? error.message : String(error)));
   const retryButton = createPart("button", { type: "button", "data-testid": "retry-playground" }, retry);
   retryButton.addEventListener("click", onRetry);
-  const closeButton = createPart("button", { type: "button" }, close);
-  closeButton.addEventListener("click", hideNotice);
+  const closeButton = createPart("button", { type: "button", "data-testid": "decline-playground" }, close);
+  closeButton.addEventListener("click", () => {
+    hideNotice();
+    dispatchEvent(new Event("switchyard-playground-declined"));
+  });
   display("failed", message, retryButton, closeButton);
 }
 

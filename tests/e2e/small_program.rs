@@ -217,10 +217,7 @@ async fn leaving_the_story_opens_the_sandbox_in_the_playground() -> Result<()> {
 async fn a_key_for_a_missing_part_is_handed_over_with_its_node() -> Result<()> {
     compare_journeys("small_drain", async |page, program| {
         page.load("embed/#scenario=raft-sandbox&at=10s&views=headline,stage").await?;
-        page.click("worker-w1").await?;
-        page.find("card").await?;
-        page.press(&[Key::Escape]).await?;
-        page.wait_for_js("the card to close", "!one('[data-testid=card]')").await?;
+        select(page, "worker-w1").await?;
         expect_program(page, program).await?;
 
         page.type_text("d").await?;
@@ -246,9 +243,7 @@ async fn a_level_waits_for_the_playground_once_the_address_names_a_student() -> 
         let problems = page.console_problems().await?;
         ensure!(!problems.iter().any(|problem| problem.contains("panic")), "{problems:?}");
 
-        block_urls(page, &[]).await?;
-        page.click("retry-playground").await?;
-        expect_program(page, PLAYGROUND).await?;
+        retry_download(page).await?;
         page.find("game-level").await.map(drop)
     })
     .await
@@ -299,11 +294,8 @@ async fn the_story_goes_on_after_a_failed_download_and_can_retry_it() -> Result<
         wait_for_step(page, 2).await?;
         expect_program(page, SMALL).await?;
 
-        block_urls(page, &[]).await?;
-        page.click("retry-playground").await?;
-        expect_program(page, PLAYGROUND).await?;
-        wait_for_step(page, 2).await?;
-        page.console_problems().await.map(drop)
+        retry_download(page).await?;
+        wait_for_step(page, 2).await
     })
     .await
 }
@@ -327,6 +319,109 @@ async fn a_command_is_refused_after_a_failed_download_and_the_next_one_retries()
         block_urls(page, &[]).await?;
         command_figure(page, "vary", &variant).await?;
         expect_program(page, PLAYGROUND).await?;
+        page.console_problems().await.map(drop)
+    })
+    .await
+}
+
+#[tokio::test]
+async fn waiting_keys_act_on_the_nodes_that_were_selected_for_them() -> Result<()> {
+    compare_journeys("small_waiting_keys", async |page, program| {
+        let blocked: &[&str] = if program == SMALL { &["*switchyard-web-*"] } else { &[] };
+        block_urls(page, blocked).await?;
+        page.load("embed/#scenario=raft-sandbox&at=10s&views=headline,stage").await?;
+        for worker in ["worker-w1", "worker-w2"] {
+            select(page, worker).await?;
+            page.type_text("d").await?;
+        }
+        select(page, "worker-w3").await?;
+
+        if program == SMALL {
+            retry_download(page).await?;
+        }
+        Ok(vec![observe(page).await?])
+    })
+    .await
+}
+
+#[tokio::test]
+#[ignore = "with --all"]
+async fn a_waiting_key_is_dropped_if_the_user_declines_or_resets() -> Result<()> {
+    for is_declined in [true, false] {
+        compare_journeys("small_dropped_key", async |page, program| {
+            let blocked: &[&str] = if program == SMALL { &["*switchyard-web-*"] } else { &[] };
+            block_urls(page, blocked).await?;
+            page.load("embed/#scenario=raft-sandbox&at=10s&views=stage").await?;
+            select(page, "worker-w1").await?;
+            if program == SMALL {
+                page.type_text("d").await?;
+                page.find("retry-playground").await?;
+            }
+
+            if !is_declined {
+                page.click("reset").await?;
+            } else if program == SMALL {
+                page.click("decline-playground").await?;
+            }
+            block_urls(page, &[]).await?;
+            page.click("gateway").await?;
+            expect_program(page, PLAYGROUND).await?;
+            Ok(vec![observe(page).await?])
+        })
+        .await
+        .with_context(|| format!("declined: {is_declined}"))?;
+    }
+    Ok(())
+}
+
+#[tokio::test]
+#[ignore = "with --all"]
+async fn a_waiting_request_does_not_replace_a_level_that_was_opened_later() -> Result<()> {
+    with_page("small_later_level", async |page| {
+        prepare(page).await?;
+        block_urls(page, &["*switchyard-web-*"]).await?;
+        page.load("play/#story=raft").await?;
+        page.click("story-leave").await?;
+        page.find("retry-playground").await?;
+        page.evaluate::<()>("location.hash = 'game=1'", vec![]).await?;
+        page.find("game-level").await?;
+
+        retry_download(page).await?;
+        crash_in_level(page, "n1").await.map(drop)
+    })
+    .await
+}
+
+#[tokio::test]
+#[ignore = "with --all"]
+async fn a_figure_whose_story_was_left_is_handed_over_with_its_scenario() -> Result<()> {
+    compare_journeys("small_left_story", async |page, program| {
+        page.load("embed/#story=raft&views=headline").await?;
+        page.click("story-leave").await?;
+        expect_program(page, program).await?;
+
+        page.click("gateway").await?;
+        expect_program(page, PLAYGROUND).await?;
+        let mut observation = observe(page).await?;
+        let title =
+            page.evaluate("return document.querySelector('h1').textContent", vec![]).await?;
+        observation.insert("title".to_owned(), title);
+        Ok(vec![observation])
+    })
+    .await
+}
+
+#[tokio::test]
+#[ignore = "with --all"]
+async fn a_story_that_does_not_load_leads_to_the_playground_with_the_reason() -> Result<()> {
+    with_page("small_missing_story", async |page| {
+        prepare(page).await?;
+        block_urls(page, &["*stories/raft.yaml"]).await?;
+        page.load("play/#story=raft").await?;
+
+        expect_program(page, PLAYGROUND).await?;
+        page.expect_text("banner", &["story"]).await?;
+        page.find("send-task").await?;
         page.console_problems().await.map(drop)
     })
     .await
@@ -380,6 +475,27 @@ async fn prepare(page: &Page) -> Result<()> {
 async fn block_urls(page: &Page, patterns: &[&str]) -> Result<()> {
     page.devtools_command("Network.enable", json!({})).await?;
     page.devtools_command("Network.setBlockedURLs", json!({ "urls": patterns })).await.map(drop)
+}
+
+/// Unblocks the playground after a failed download, and waits until it has taken over.
+async fn retry_download(page: &Page) -> Result<()> {
+    page.find("retry-playground").await?;
+    block_urls(page, &[]).await?;
+    page.click("retry-playground").await?;
+    expect_program(page, PLAYGROUND).await?;
+
+    // The browser has logged the blocked requests.
+    let problems = page.console_problems().await?;
+    ensure!(!problems.iter().any(|problem| problem.contains("panic")), "{problems:?}");
+    Ok(())
+}
+
+/// Opens and closes the card of the node with the test id `id`, so that keys act on that node.
+async fn select(page: &Page, id: &str) -> Result<()> {
+    page.click(id).await?;
+    page.find("card").await?;
+    page.press(&[Key::Escape]).await?;
+    page.wait_for_js("the card to close", "!one('[data-testid=card]')").await
 }
 
 async fn observe(page: &Page) -> Result<Observation> {

@@ -56,6 +56,7 @@ use switchyard_text::{select_language, with_language};
 use switchyard_view::actions::Action;
 use switchyard_view::frame::Frame;
 use switchyard_view::library::OpenResult;
+use switchyard_view::pictures::ClickAction;
 use switchyard_view::player::Player;
 use switchyard_view::text::{Lang, pseudo_locale};
 use switchyard_view::theme::Theme;
@@ -98,6 +99,10 @@ pub enum Msg {
     FromHost(HostRequest),
     /// The playground, for which the small program has asked, could not be downloaded.
     PlaygroundFailed,
+    /// The user does not want another try at downloading the playground.
+    PlaygroundDeclined,
+    /// An action that the small program has kept, with the part that was selected then.
+    HandedOverAction(&'static Action, Option<ClickAction>),
 }
 
 /// The root component of the page.
@@ -300,12 +305,10 @@ impl Component for App {
                 self.schedule_url_update(cx)
             }
             Msg::Shortcut(action) => {
-                let action_context = ActionContext::new(&self.frame, &self.ui);
-                match action_context.command(action) {
-                    Ok(command) => self.on_command(cx, command),
-                    Err(reason) => self.show_toast(cx, reason),
-                }
+                let command = ActionContext::new(&self.frame, &self.ui).command(action);
+                self.on_action_result(cx, command);
             }
+            Msg::HandedOverAction(action, part) => self.on_handed_over_action(cx, action, part),
             Msg::TabHidden(true) => {
                 self.should_resume = self.player.is_playing();
                 self.player.set_playing(false);
@@ -323,6 +326,7 @@ impl Component for App {
             // Programs read the answers to the host page, so their errors are always in English.
             Msg::FromHost(request) => with_language(Lang::En, || self.on_host_request(cx, request)),
             Msg::PlaygroundFailed => self.cancel_hand_over(),
+            Msg::PlaygroundDeclined => self.hand_over.forget_user_requests(),
             // The small program starts nothing that sends the other messages.
             _ if program::is_small() => return false,
             Msg::FileOpened(name, opened, mapping) => {
@@ -485,7 +489,7 @@ fn listeners(cx: &Context<App>, embedded: bool) -> Vec<EventListener> {
 
     let mut listeners = vec![on_keydown, on_visibility_change, on_hash_change, on_reload];
     if program::is_small() {
-        listeners.push(hand_over::failure_listener(cx, &window));
+        listeners.extend(hand_over::failure_listeners(cx, &window));
     }
     if embedded {
         listeners.extend(embedding::host_command_listener(cx));

@@ -36,6 +36,14 @@ const TOAST_DURATION_MS: u32 = 2_600;
 const ADDRESS_DEBOUNCE_MS: u32 = 400;
 
 impl App {
+    /// Executes the command of an action, or shows the reason why the action has none.
+    pub(super) fn on_action_result(&mut self, cx: &Context<Self>, result: Result<Command, String>) {
+        match result {
+            Ok(command) => self.on_command(cx, command),
+            Err(reason) => self.show_toast(cx, reason),
+        }
+    }
+
     /// Executes `command`. The match has no wildcard, so an unhandled command is a compile error.
     #[deny(clippy::wildcard_enum_match_arm)]
     pub(super) fn on_command(&mut self, cx: &Context<Self>, command: Command) {

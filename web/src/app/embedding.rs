@@ -273,6 +273,7 @@ impl App {
     /// Resets an embedded player to the state that its URL specifies. In the playground (the full,
     /// standalone page), restarts the exercise.
     pub(super) fn reset_embed_or_exercise(&mut self) {
+        self.hand_over.forget_user_requests();
         let Some(mut options) = self.embedding.options.clone() else {
             if let Some(exercise) = self.ui.exercise.as_deref().cloned() {
                 self.begin_exercise(exercise);

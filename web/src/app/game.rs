@@ -105,6 +105,7 @@ impl App {
 
     pub(super) fn open_level(&mut self, key: &str) {
         if let Ok(exercise) = ActiveExercise::parse(key) {
+            self.hand_over.forget_user_requests();
             self.set_unsaved_run_aside();
             self.begin_exercise(exercise);
         }

@@ -31,6 +31,8 @@ use yew::{Context, Renderer};
 const REQUEST_EVENT: &str = "switchyard-needs-playground";
 /// The event by which the loader reports that the playground could not be downloaded.
 const FAILURE_EVENT: &str = "switchyard-playground-failed";
+/// The event by which the loader reports that the user does not want another try.
+const DECLINE_EVENT: &str = "switchyard-playground-declined";
 /// The property of the window that holds the small program's function for the hand-over.
 const FUNCTION_NAME: &str = "switchyardHandOver";
 /// The attribute that tells the playground that the keyboard's focus was in the small program.
@@ -52,7 +54,13 @@ pub(super) struct HandOver {
 #[derive(Clone, Serialize, Deserialize)]
 pub(super) enum Request {
     /// Performs the action with this key.
-    Action(String),
+    Action {
+        key: String,
+        /// The part of the picture that was selected when the user acted.
+        part: Option<ClickAction>,
+        /// Whether the action changes the run, so that no later request replaces it.
+        is_input: bool,
+    },
     Menu,
     ScenarioChooser,
     /// Starts the built-in scenario at this index.
@@ -96,7 +104,11 @@ pub(super) struct State {
 enum Subject {
     Run,
     AwaitedStory,
-    Story { text: String, bookmark: Bookmark },
+    /// A story, which has no bookmark once the reader of a figure has left it.
+    Story {
+        text: String,
+        bookmark: Option<Bookmark>,
+    },
     Level(LevelState),
 }
 
@@ -178,13 +190,25 @@ pub(super) fn take_from_small_program() -> Option<State> {
     Some(State { files, ..state })
 }
 
-/// Returns the listener for a failed download of the playground.
-pub(super) fn failure_listener(cx: &Context<App>, window: &Window) -> EventListener {
-    let link = cx.link().clone();
-    EventListener::new(window, FAILURE_EVENT, move |_| link.send_message(Msg::PlaygroundFailed))
+/// Returns the listeners for a failed download of the playground, and for the user's answer to it.
+pub(super) fn failure_listeners(cx: &Context<App>, window: &Window) -> [EventListener; 2] {
+    let listen = |event: &'static str, message: fn() -> Msg| {
+        let link = cx.link().clone();
+        EventListener::new(window, event, move |_| link.send_message(message()))
+    };
+    [
+        listen(FAILURE_EVENT, || Msg::PlaygroundFailed),
+        listen(DECLINE_EVENT, || Msg::PlaygroundDeclined),
+    ]
 }
 
 impl HandOver {
+    /// Drops what the user has asked for, because they have gone on to something else.
+    pub(super) fn forget_user_requests(&mut self) {
+        self.requests.retain(|request| matches!(request, Request::Host(_)));
+        self.files.clear();
+    }
+
     /// Keeps the text of the story that has just been opened.
     pub(super) fn remember_story(&mut self, text: &Result<String, String>) {
         if let (true, Ok(text)) = (program::is_small(), text) {

@@ -213,6 +213,7 @@ impl App {
     /// Opens the current URL in the small program, or else asks for the playground.
     fn open_story_or_level_from_url(&mut self, cx: &Context<Self>) {
         self.address_timer = None;
+        self.hand_over.forget_user_requests();
         if !hand_over::address_fits_small_program() {
             return self.ask_for_playground(None);
         }

@@ -84,6 +84,7 @@ impl App {
 
     /// Loads the story at `address`, which is a built-in key, a link, or the text of a file.
     fn load_story(&mut self, cx: &Context<Self>, address: String) {
+        self.hand_over.forget_user_requests();
         self.leave_story();
         self.player.set_playing(false);
         // The text of a file would lose its line breaks in the address bar.
@@ -121,6 +122,12 @@ impl App {
                 }
                 let title = self.ui.lang.translate(Text::StoryFailed).to_owned();
                 self.ui_mut().banner = Some(Banner::error(title, detail));
+
+                // The small program has no page without its story, so the playground tries again.
+                if program::is_small() && self.ui.embed.is_none() {
+                    self.ui_mut().awaited_story = Some(address.to_owned());
+                    self.ask_for_playground(None);
+                }
             }
         });
     }

@@ -9,7 +9,7 @@ mod history;
 mod picture;
 mod service;
 
-pub use node::input_command;
+pub use node::{input_command, needs_optional_part};
 pub use picture::{part_command, partition_input, picture_offers};
 
 use super::builder::BuildRequest;

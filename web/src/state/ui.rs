@@ -394,8 +394,12 @@ impl Ui {
 
     /// Returns the item to which actions apply: the highlighted one, or else that of the last card.
     pub fn action_subject(&self) -> SelectedItem {
-        let part = self.selected_part().or(self.picture.last_opened);
-        part.and_then(SelectedItem::from_part).unwrap_or_default()
+        self.action_part().and_then(SelectedItem::from_part).unwrap_or_default()
+    }
+
+    /// Returns the part of the picture that stands for [`Self::action_subject`].
+    pub fn action_part(&self) -> Option<ClickAction> {
+        self.selected_part().or(self.picture.last_opened)
     }
 
     /// Returns the effective theme, which presentation mode overrides.

@@ -4,7 +4,7 @@ use super::{LevelState, Request, State, Subject, address_fits_small_program, not
 use crate::app::App;
 use crate::shell::host_messages;
 use crate::stage::gateway_controls::offers_policies;
-use crate::state::action::ActionContext;
+use crate::state::action::{ActionContext, needs_optional_part};
 use crate::state::game::GameRequest;
 use crate::state::present::PresentRequest;
 use crate::state::story::StoryRequest;
@@ -13,7 +13,6 @@ use js_sys::Array;
 use std::rc::Rc;
 use switchyard_api::program;
 use switchyard_api::scenario::Input;
-use switchyard_api::world::Parts;
 use switchyard_view::actions::ACTIONS;
 use switchyard_view::embed::host_messages::HostCommand;
 use switchyard_view::pictures::ClickAction;
@@ -105,7 +104,11 @@ impl App {
             _ => {
                 let context = ActionContext::new(&self.frame, &self.ui);
                 let action = ACTIONS.iter().find(|it| context.command(it).as_ref() == Ok(&command));
-                action.map(|action| Request::Action(action.key.to_owned()))
+                action.map(|action| Request::Action {
+                    key: action.key.to_owned(),
+                    part: self.ui.action_part(),
+                    is_input: matches!(command, Command::ApplyInput(_)),
+                })
             }
         };
         self.ask_for_playground(request);
@@ -137,19 +140,19 @@ impl App {
             Some(Request::Host(request)) if requests.len() >= REQUESTS_MAX => {
                 host_messages::post_result(request.id, Err("too many commands wait".to_owned()));
             }
-            Some(request @ Request::Host(_)) => requests.push(request),
-            // An impatient second click must not close the dialog that the first one opens.
-            Some(request) => {
-                requests.retain(|earlier| matches!(earlier, Request::Host(_)));
+            Some(request) if !request.is_cumulative() => {
+                // An impatient second click must not close the dialog that the first one opens.
+                requests.retain(Request::is_cumulative);
                 requests.push(request);
             }
-            None => {}
+            Some(request) if requests.len() < REQUESTS_MAX => requests.push(request),
+            _ => {}
         }
         notify_loader();
     }
 
     /// Refuses the host's requests, because the playground could not be downloaded. The user's
-    /// request waits for another try.
+    /// requests wait for another try.
     pub(in crate::app) fn cancel_hand_over(&mut self) {
         self.hand_over.requests.retain(|request| {
             let Request::Host(request) = request else { return true };
@@ -165,7 +168,7 @@ impl App {
             _ if self.ui.awaited_story.is_some() => Subject::AwaitedStory,
             (Some(reading), _) => Subject::Story {
                 text: self.hand_over.story_text.clone(),
-                bookmark: reading.bookmark(),
+                bookmark: Some(reading.bookmark()),
             },
             (None, Some(state)) => Subject::Level(LevelState {
                 key: state.game.assignment().exercise().key.to_owned(),
@@ -175,7 +178,10 @@ impl App {
                 shows_rule: state.shows_rule,
                 is_won: state.win.is_some(),
             }),
-            (None, None) => Subject::Run,
+            (None, None) if self.hand_over.story_text.is_empty() => Subject::Run,
+            (None, None) => {
+                Subject::Story { text: self.hand_over.story_text.clone(), bookmark: None }
+            }
         };
         let picture = self.ui.picture;
         let is_ready = self.embedding.has_posted_ready;
@@ -206,6 +212,13 @@ impl App {
     }
 }
 
+impl Request {
+    /// Returns whether the request takes effect beside later ones, which replace any other.
+    fn is_cumulative(&self) -> bool {
+        matches!(self, Self::Host(_) | Self::Action { is_input: true, .. })
+    }
+}
+
 /// Returns whether the run itself refuses every wrong form of `input`. The small program lacks the
 /// checks of a scenario's script, on which the other inputs of a host rely.
 fn is_safe_without_checks(input: &Input) -> bool {
@@ -222,5 +235,5 @@ fn is_safe_without_checks(input: &Input) -> bool {
 }
 
 fn needs_playground(input: &Input) -> bool {
-    input.sets_policy() || Parts::NONE.check_input(input).is_err()
+    input.sets_policy() || needs_optional_part(input)
 }

@@ -3,12 +3,14 @@
 use super::{FOCUS_ATTRIBUTE, LevelState, Request, State, Subject, mount_point};
 use crate::app::{App, Msg};
 use crate::page_url;
+use crate::state::action::ActionContext;
 use crate::state::story::StoryRequest;
-use crate::state::{Banner, Command, Dialog, Mode};
+use crate::state::{Banner, Command, Dialog, Mode, SelectedItem};
 use std::rc::Rc;
 use switchyard_text::select_language;
-use switchyard_view::actions::find_action;
+use switchyard_view::actions::{Action, find_action};
 use switchyard_view::embed::host_messages::EventFeed;
+use switchyard_view::pictures::ClickAction;
 use switchyard_view::player::Playback;
 use switchyard_view::story::OPENING_STORY;
 use switchyard_view::text::{Lang, Text};
@@ -29,8 +31,9 @@ impl App {
             Subject::Story { text, bookmark } => {
                 self.begin_story(OPENING_STORY, Ok(text));
                 self.adopt_run(&state.link, state.playback);
-                if let Some(reading) = &mut Rc::make_mut(&mut self.ui).story {
-                    reading.resume(bookmark, &self.player);
+                match (&mut Rc::make_mut(&mut self.ui).story, bookmark) {
+                    (Some(reading), Some(bookmark)) => reading.resume(bookmark, &self.player),
+                    (story, _) => *story = None,
                 }
             }
             Subject::Level(level) => self.adopt_level(level),
@@ -59,6 +62,18 @@ impl App {
         if !state.files.is_empty() {
             self.emit.emit(Command::OpenFiles(state.files));
         }
+    }
+
+    /// Performs an `action` that the user chose in the small program, while `part` was selected.
+    pub(in crate::app) fn on_handed_over_action(
+        &mut self,
+        cx: &Context<Self>,
+        action: &Action,
+        part: Option<ClickAction>,
+    ) {
+        let mut context = ActionContext::new(&self.frame, &self.ui);
+        context.selected = part.and_then(SelectedItem::from_part).unwrap_or_default();
+        self.on_action_result(cx, context.command(action));
     }
 
     /// Opens the level, and takes its turns again.
@@ -99,7 +114,9 @@ impl App {
 
 fn message_for(request: Request) -> Option<Msg> {
     let command = match request {
-        Request::Action(key) => return find_action(&key).map(Msg::Shortcut),
+        Request::Action { key, part, .. } => {
+            return find_action(&key).map(|action| Msg::HandedOverAction(action, part));
+        }
         Request::Host(request) => return Some(Msg::FromHost(request)),
         Request::Menu => Command::ToggleDialog(Dialog::Menu),
         Request::ScenarioChooser => Command::ToggleDialog(Dialog::Scenarios),

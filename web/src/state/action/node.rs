@@ -166,7 +166,7 @@ pub(super) fn command_if_allowed(context: &ActionContext, input: Input) -> Resul
 /// Returns an error with a localised reason if the session would reject `input` now.
 pub fn input_command(frame: &Frame, lang: Lang, input: Input) -> Result<Command, String> {
     // The small program cannot judge this input, and hands it over to the playground.
-    if program::is_small() && Parts::NONE.check_input(&input).is_err() {
+    if program::is_small() && needs_optional_part(&input) {
         return Ok(Command::ApplyInput(input));
     }
 
@@ -174,6 +174,11 @@ pub fn input_command(frame: &Frame, lang: Lang, input: Input) -> Result<Command,
         Ok(()) => Ok(Command::ApplyInput(input)),
         Err(rejected) => Err(rejected.0),
     }
+}
+
+/// Returns whether `input` concerns a part of the simulation that the small program lacks.
+pub fn needs_optional_part(input: &Input) -> bool {
+    Parts::NONE.check_input(input).is_err()
 }
 
 /// Adds a worker modelled on the first one that has not been removed.
