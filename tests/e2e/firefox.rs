@@ -45,7 +45,7 @@ async fn in_firefox_the_leader_is_crashed_and_a_link_leads_to_the_same_moment() 
 }
 
 async fn run_checks(page: &Page) -> Result<()> {
-    page.open_default().await?;
+    page.open_without_faults().await?;
     let first = wait_for_leader(page, None).await?;
     // The headline's button crashes the leader.
     page.click("lead-do").await?;
