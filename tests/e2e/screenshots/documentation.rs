@@ -198,7 +198,7 @@ async fn prepare(page: &Page, width: u32) -> Result<()> {
     page.install_virtual_clock(CLOCK_STEP_MS).await
 }
 
-/// Saves the pictures that the manual has in both languages. Their names end with `suffix`.
+/// Saves the pictures that the books have in both languages. Their names end with `suffix`.
 async fn save_playground_views(page: &Page, suffix: &str) -> Result<()> {
     prepare(page, 1200).await?;
     page.open("").await?;
@@ -213,7 +213,18 @@ async fn save_playground_views(page: &Page, suffix: &str) -> Result<()> {
 
     page.load("play/#cluster").await?;
     page.find("cluster-remedies").await?;
-    save_window(page, &format!("cluster{suffix}")).await
+    save_window(page, &format!("cluster{suffix}")).await?;
+
+    // The leader is crashed in a presentation, which then asks the class who leads next.
+    page.set_viewport(1200, 675).await?;
+    page.open("").await?;
+    page.advance_time(1_000).await?;
+    page.type_text("z").await?;
+    page.find("cue-on").await?;
+    page.type_text("x").await?;
+    page.advance_time(CLOCK_STEP_MS).await?;
+    page.wait_for_js("the crash", "one('[data-role][data-health=crashed]')").await?;
+    save_window(page, &format!("presentation{suffix}")).await
 }
 
 /// Crashes the leader on the landing page, and returns the frames as PNG files in Base64.

@@ -8,15 +8,26 @@ use super::{BOOKS, Book};
 use mdbook_markdown::pulldown_cmark::{Event, LinkType, Tag};
 use mdbook_markdown::{MarkdownOptions, new_cmark_parser};
 
-/// Returns the `markdown` of a chapter with its links rewritten for the site. mdBook then turns
-/// `.md` into `.html`.
+/// Returns the `markdown` of a chapter with its links and images rewritten for the site. mdBook
+/// then turns `.md` into `.html`.
 pub fn rewrite_for_site(book: &Book, markdown: &str) -> String {
     let mut out = String::new();
     let mut copied = 0;
     for (event, range) in new_cmark_parser(markdown, &MarkdownOptions::default()).into_offset_iter()
     {
-        if let Event::Start(Tag::Link { link_type: LinkType::Inline, dest_url, title, .. }) = event
-            && let Some(address) = site_path(book, &dest_url, &title)
+        let (target, title) =
+            match event {
+                Event::Start(Tag::Link {
+                    link_type: LinkType::Inline, dest_url, title, ..
+                }) => (dest_url, title),
+                // An image's title is only its tooltip. An image in a rewritten link is already copied.
+                Event::Start(Tag::Image {
+                    link_type: LinkType::Inline, dest_url, title, ..
+                }) if title.is_empty() && range.start >= copied => (dest_url, title),
+                _ => continue,
+            };
+
+        if let Some(address) = site_path(book, &target, &title)
             && let Some(text_end) = markdown[..range.end].rfind("](")
         {
             out +=
@@ -66,6 +77,7 @@ mod tests {
                 "[a](../../embed/guide/en/hall.md#keys)",
             ),
             (guide::BOOK, "[a](../../manual/zh/scripts.md)", "[a](../../../manual/zh/scripts.md)"),
+            (guide::BOOK, "![a](../../manual/a.webp)", "![a](../../../manual/a.webp)"),
             (manual::BOOK, "[a](../en/limits.md#scenarios)", "[a](limits.md#scenarios)"),
             (guide::BOOK, "[`a`](../../site.md \"play/#jobs\").", "[`a`](../../../play/#jobs)."),
             (
