@@ -140,13 +140,16 @@ impl App {
             Some(Request::Host(request)) if requests.len() >= REQUESTS_MAX => {
                 host_messages::post_result(request.id, Err("too many commands wait".to_owned()));
             }
-            Some(request) if !request.is_cumulative() => {
-                // An impatient second click must not close the dialog that the first one opens.
+            Some(request @ Request::Host(_)) => requests.push(request),
+            Some(request) => {
+                // An impatient second click must not close the dialog that the first one opens, and
+                // an input is meant for the run that is shown, not for one that was asked for.
                 requests.retain(Request::is_cumulative);
-                requests.push(request);
+                if requests.len() < REQUESTS_MAX {
+                    requests.push(request);
+                }
             }
-            Some(request) if requests.len() < REQUESTS_MAX => requests.push(request),
-            _ => {}
+            None => {}
         }
         notify_loader();
     }
