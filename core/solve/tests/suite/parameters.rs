@@ -200,6 +200,7 @@ fn tiny_times_do_not_vanish_silently() {
 }
 
 #[test]
+#[cfg(feature = "history")]
 fn notes_on_typed_events_are_in_the_answer_and_beside_it() {
     let document = json!({"kind": "clocks/timestamps", "cases": [{"events": "P: send1; Q: b"}]});
     assert_eq!(note_paths(&solve_document(&document)[0]), ["cases[0].events"; 2]);
