@@ -38,7 +38,8 @@ class Program {
   load(onMiss) {
     // Chromium remembers a failed import, so another try needs another address.
     const script = this.#failureCount ? `${this.script}#${this.#failureCount}` : this.script;
-    const onBytes = (/** @type {number} */ done) => this.#advance(Math.min(done / this.bytes, 1));
+    // Trunk does not give the size of a program, so its bar shows no share.
+    const onBytes = this.bytes ? (/** @type {number} */ done) => this.#advance(Math.min(done / this.bytes, 1)) : undefined;
     this.#download ??= Promise.all([compiled(this.wasm, { onMiss, onBytes }), import(script)]).catch((error) => {
       this.#download = undefined;
       this.#share = undefined;

@@ -281,3 +281,19 @@ async fn the_page_runs_on_a_host_that_does_not_know_the_type_of_wasm() -> Result
     })
     .await
 }
+
+/// Script that removes the size of the program from the page. Trunk gives none.
+const REMOVE_SIZE: &str = "
+    new MutationObserver(() => document.querySelector('script[data-bytes]')?.removeAttribute('data-bytes'))
+        .observe(document, { childList: true, subtree: true })";
+
+#[tokio::test]
+async fn the_page_runs_without_knowing_the_size_of_its_program() -> Result<()> {
+    with_page("the_page_runs_without_a_size", async |page| {
+        page.add_init_script(REMOVE_SIZE).await?;
+        page.open("").await?;
+        wait_for_leader(page, None).await?;
+        page.wait_for_js("the size to be gone", "one('script[data-wasm]:not([data-bytes])')").await
+    })
+    .await
+}
