@@ -33,7 +33,7 @@ impl App {
                 self.adopt_run(&state.link, state.playback);
                 match (&mut Rc::make_mut(&mut self.ui).story, bookmark) {
                     (Some(reading), Some(bookmark)) => reading.resume(bookmark, &self.player),
-                    (story, _) => *story = None,
+                    (open_story, _) => *open_story = None,
                 }
             }
             Subject::Level(level) => self.adopt_level(level),
