@@ -276,7 +276,7 @@ async fn the_page_runs_on_a_host_that_does_not_know_the_type_of_wasm() -> Result
         page.open("").await?;
         wait_for_leader(page, None).await?;
         page.click("lead-do").await?;
-        page.expect_text("lead", &["You crashed"]).await?;
+        page.expect_text("lead", &["Who leads next?"]).await?;
         Ok(())
     })
     .await
