@@ -11,6 +11,9 @@ mod api_4;
 #[cfg(not(refuse_old_names))]
 #[path = "../released/5/api.rs"]
 mod api_5;
+#[cfg(not(refuse_old_names))]
+#[path = "../released/6/api.rs"]
+mod api_6;
 
 use switchyard::consensus::{Capabilities, ControlPolicy, Numbering};
 

@@ -64,7 +64,18 @@ released! {
     1 "design-retries",
     1 "design-shedding",
     1 "design-stampede",
+    1 "break-standstill",
+    1 "break-two-crowns",
+    1 "break-pencil",
+    1 "break-troublemaker",
+    1 "break-two-votes",
+    1 "break-lost-task",
+    1 "break-old-news",
+    1 "break-short-memory",
+    1 "break-figure-eight",
+    1 "break-twice",
     2 "autoscaling",
+    2 "design-retries",
     2 "shares",
     2 "starvation" "starvation",
     2 "turns",
@@ -77,11 +88,12 @@ fn all() -> impl Iterator<Item = Rules> {
 }
 
 /// Returns the exercise that uses `scenario` with `additions` (the settings that [`Scenario`] has
-/// no field for), preferring a current version.
+/// no field for), preferring a current version. Briefs and levels are opened only by their keys.
 pub(super) fn find_run(scenario: &Scenario, additions: &AddedScenarioKeys) -> Option<Exercise> {
     let current = EXERCISES.iter().map(|(key, text)| read(key, text, builtin::ALL_SCENARIOS));
     current
         .chain(all())
+        .filter(|rules| LEVELS.iter().all(|(key, _)| *key != rules.exercise.key))
         .filter(|rules| rules.brief.is_none() && rules.additions == *additions)
         .find_map(|rules| adapt_to_run(rules.exercise, &rules.student_seeds, scenario))
 }

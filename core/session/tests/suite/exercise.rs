@@ -88,6 +88,7 @@ fn exercise_is_found_from_its_scenario() {
     assert!(
         find_by_scenario(&switchyard_session::builtin::scenario("playground").unwrap()).is_none()
     );
+    assert!(find_by_scenario(&exercise("break-two-votes").unwrap().scenario).is_none());
 }
 
 /// An exercise whose goal is a second leader: `control.offices` counts the leaders elected.
