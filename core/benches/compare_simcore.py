@@ -2,7 +2,8 @@
 
 usage: compare_simcore.py BIN PEER [--pairs 5]
 
-PEER is a release build of core/world/peers. The script exits with 1 if the latencies of the two programs disagree.
+PEER is a release build of core/simulator/world/peers.
+The script exits with 1 if the latencies of the two programs disagree.
 """
 
 import argparse

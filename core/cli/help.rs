@@ -146,7 +146,7 @@ mod tests {
                 .split(" > ")
                 .next()
                 .unwrap()
-                .replace("sjf.rhai", "../core/policies/src/script/examples/queue-sjf.rhai");
+                .replace("sjf.rhai", "simulator/policies/src/script/examples/queue-sjf.rhai");
             let args = call.split('\'').enumerate().flat_map(|(index, part)| match index % 2 {
                 0 => part.split_whitespace().collect(),
                 _ => vec![part],

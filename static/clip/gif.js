@@ -1,4 +1,4 @@
-// A looping GIF, by the encoder in web/codecs.
+// A looping GIF, by the encoder in web/programs/codecs.
 import init, { Gif } from "../codecs/codecs.js";
 
 /**

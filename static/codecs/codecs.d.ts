@@ -1,4 +1,4 @@
-// What web/codecs exports.
+// What web/programs/codecs exports.
 export default function init(): Promise<unknown>;
 export class Zip {
   add(path: string, content: Uint8Array): void;

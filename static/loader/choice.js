@@ -54,7 +54,7 @@ async function isPlainFigure(option) {
 }
 
 /**
- * Returns the key by which a link names a built-in scenario, if it does. See core/session/src/link/payload.rs.
+ * Returns the key by which a link names a built-in scenario, if it does. See core/simulator/session/src/link/payload.rs.
  * @param {string} link
  * @returns {Promise<string | undefined>}
  */

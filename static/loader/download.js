@@ -4,7 +4,7 @@ import { unpackPiece } from "./unpack.js";
 
 /** How the name of the cache begins; the folder of the site follows. The service worker finds programs there too. */
 const PROGRAMS = "switchyard-programs ";
-/** The decoder of `web/unpack`, beside the programs. The bundler names it where it has written their packed copies. */
+/** The decoder of `web/programs/unpack`, beside the programs. The bundler names it where it has written their packed copies. */
 const UNPACKER = "";
 /** So many packed bytes take a few milliseconds. */
 const PIECE = 32_768;

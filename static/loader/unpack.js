@@ -1,4 +1,4 @@
-// The calls of the decoder in `web/unpack`.
+// The calls of the decoder in `web/programs/unpack`.
 
 /**
  * Feeds the next bytes of a packed program to the decoder.

@@ -1,4 +1,4 @@
-// The calls about Raft logs, as `core/questions/src/logs` defines them. Nodes are positions from 0, and indexes count from 1.
+// The calls about Raft logs, as `core/course/questions/src/logs` defines them. Nodes are positions from 0, and indexes count from 1.
 
 /** The options of the call `logs`, which returns a `LogsAnswer`. */
 export interface LogsOptions {

@@ -1,4 +1,4 @@
-// The calls about runs of Paxos, as `core/questions/src/paxos` defines them.
+// The calls about runs of Paxos, as `core/course/questions/src/paxos` defines them.
 
 /** The result of the call `paxos`, whose options are `run` and `lang`. A run that cannot be read throws a message with its line. */
 export interface PaxosReport {

@@ -5,7 +5,7 @@
 
 /** @type {Policy[]} */
 export const POLICIES = ["rm", "dm", "edf", "llf", "llf-zero"];
-/** The maximum number of rows, as in core/questions/src/periodic.rs. */
+/** The maximum number of rows, as in core/course/questions/src/periodic.rs. */
 export const TASKS_MAX = 20;
 
 /** The words of the controls, in English and Chinese. The sentences of a result come from the program. */

@@ -1,4 +1,4 @@
-// The data of the table of periodic tasks. core/questions/src/periodic/page.rs and practice.rs define the calls.
+// The data of the table of periodic tasks. core/course/questions/src/periodic/page.rs and practice.rs define the calls.
 import type { Markup } from "switchyard";
 
 export type Policy = "rm" | "dm" | "edf" | "llf" | "llf-zero";

@@ -130,7 +130,7 @@ async fn invalid_file_is_rejected_with_its_position_and_leaves_the_run_unchanged
 #[ignore = "with --all"]
 async fn main_and_lab_pages_read_a_workbook_and_name_an_unsupported_format() -> Result<()> {
     const WORKBOOK: &[u8] = include_bytes!("../../core/tests/tables.xlsx");
-    const TRACE: &[u8] = include_bytes!("../../core/import/tests/foreign/zipkin.json");
+    const TRACE: &[u8] = include_bytes!("../../core/readers/import/tests/foreign/zipkin.json");
     with_page("both_pages_read_a_workbook", async |page| {
         page.open_and_pause().await?;
         open_file(page, "tables.xlsx", WORKBOOK).await?;

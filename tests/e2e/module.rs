@@ -491,12 +491,12 @@ fn types_fit_the_example_and_everything_that_built_in_scenarios_show() -> Result
 #[test]
 fn module_api_matches_the_golden_declarations() -> Result<()> {
     let declared = fs::read_to_string(module_folder()?.join("switchyard.d.ts"))?;
-    let types = fs::read_to_string(workspace_root()?.join("web/module/types.d.ts"))?;
+    let types = fs::read_to_string(workspace_root()?.join("web/programs/module/types.d.ts"))?;
     // Ignore indentation, which wasm-bindgen changes.
     let [lines, types] =
         [&declared, &types].map(|text| text.lines().map(str::trim).collect::<Vec<_>>());
     let types_start = lines.windows(types.len()).position(|window| window == types);
-    let types_start = types_start.context("the types are not those of web/module/types.d.ts")?;
+    let types_start = types_start.context("the types are not those of web/programs/module/types.d.ts")?;
     let is_outside_types =
         |number: &usize| !(types_start..types_start + types.len()).contains(number);
     let calls: String = declared

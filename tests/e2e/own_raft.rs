@@ -11,7 +11,7 @@ use crate::harness::{Page, with_page};
 use crate::sharing::copy_share_link;
 
 const STARTER: &str = include_str!("../../static/own-raft/raft.js");
-const CORRECT: &str = include_str!("../../core/laboratory/tests/nodes/correct.js");
+const CORRECT: &str = include_str!("../../core/checkers/laboratory/tests/nodes/correct.js");
 /// The exercise whose follower always truncates its log, and the statement that does so.
 const TRUNCATING: &str = include_str!("../../static/own-raft/bugs/4.js");
 const TRUNCATION: &str = "node.log = node.log.slice(0, request.prevLogIndex);";

@@ -1,7 +1,7 @@
 //! Tests that the worker's wasm build of QuickJS judges a student's Raft node as the native build
 //! does. They speak to the worker directly.
 
-#[path = "../../core/quickjs/tests/suite/cases.rs"]
+#[path = "../../core/checkers/quickjs/tests/suite/cases.rs"]
 mod cases;
 
 use anyhow::{Context, Result, bail, ensure};
@@ -13,7 +13,7 @@ use switchyard_view::worker::raft::{RaftAnswer, RaftJob};
 
 use crate::harness::{Page, with_page};
 
-const CORRECT: &str = include_str!("../../core/laboratory/tests/nodes/correct.js");
+const CORRECT: &str = include_str!("../../core/checkers/laboratory/tests/nodes/correct.js");
 
 /// The script that sends a request, to a new worker if asked, and collects the answers except for
 /// progress. A new worker does not first finish the search for the last failure's consequence.

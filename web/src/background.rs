@@ -1,7 +1,7 @@
 //! The page's interface to the background web worker, which does slow or rare work: sweeps,
 //! experiments on causes, figures, data exports and file imports.
 //!
-//! The worker is the program in `web/engine`, and is fetched when it is first needed.
+//! The worker is the program in `web/programs/engine`, and is fetched when it is first needed.
 //! [`switchyard_view::worker`] defines the messages. A worker runs its jobs one after another
 //! and can be terminated at any time, so there is nothing to clean up and cancelling never blocks.
 

@@ -1,4 +1,7 @@
-"""The handlers of core/laboratory/tests/nodes/correct.js, line for line. The tests put them into the starter."""
+"""The handlers of core/checkers/laboratory/tests/nodes/correct.js, line for line.
+
+The tests put them into the starter.
+"""
 
 from typing import Any
 

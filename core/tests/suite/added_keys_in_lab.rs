@@ -10,7 +10,7 @@ use switchyard::link::RunLink;
 use switchyard::scenario::RunConfig;
 
 /// A scenario of services that call each other, which uses added keys.
-const TIERS: &str = include_str!("../../session/tests/added-keys.yaml");
+const TIERS: &str = include_str!("../../simulator/session/tests/added-keys.yaml");
 /// A condition that needs both a fault and the second of the scenario's service calls, which alone
 /// reaches the database.
 const BACKLOG: &str = "queue of database >= 3";

@@ -48,7 +48,7 @@ fn run_with_input(test: &str, command: &str, content: &[u8]) -> Output {
 /// Returns the folder of example files from other programs. Each file name begins with the program
 /// that produced it.
 fn foreign_examples_folder() -> PathBuf {
-    Path::new(env!("CARGO_MANIFEST_DIR")).join("import/tests/foreign")
+    Path::new(env!("CARGO_MANIFEST_DIR")).join("readers/import/tests/foreign")
 }
 
 #[test]

@@ -3,7 +3,12 @@
 #![cfg(unix)]
 
 use std::fs;
-use std::path::Path;
+use std::path::{Path, PathBuf};
+
+/// Returns the paths in `folder`, or none if it is a file.
+fn entries(folder: &Path) -> Vec<PathBuf> {
+    fs::read_dir(folder).into_iter().flatten().map(|entry| entry.unwrap().path()).collect()
+}
 
 /// Returns the paths that the sources below `folder` embed with `static_text!`, each up to its
 /// first variable part.
@@ -25,16 +30,23 @@ fn embedded_files(folder: &Path) -> Vec<String> {
                 .collect()
         }
     };
-    fs::read_dir(folder).unwrap().flat_map(|entry| embedded_paths(&entry.unwrap().path())).collect()
+    entries(folder).iter().flat_map(|path| embedded_paths(path)).collect()
 }
 
 #[test]
 fn each_package_includes_its_licences_and_every_file_that_is_compiled_in() {
     let core = Path::new(env!("CARGO_MANIFEST_DIR"));
-    let folders =
-        fs::read_dir(core).unwrap().map(|entry| entry.unwrap().path()).chain([core.to_owned()]);
+    // A crate is in `core` or in the folder of its area.
+    let mut folders = vec![core.to_owned()];
+    for folder in entries(core) {
+        folders.extend(entries(&folder));
+        folders.push(folder);
+    }
+    folders.retain(|folder| folder.join("Cargo.toml").exists() && !folder.ends_with("peers"));
+    assert!(folders.contains(&core.join("simulator/session")));
+
     let mut seen = 0;
-    for package in folders.filter(|folder| folder.join("Cargo.toml").exists()) {
+    for package in folders {
         let compiled =
             embedded_files(&package.join("src")).into_iter().map(|path| format!("static/{path}"));
         for path in compiled.inspect(|_| seen += 1) {

@@ -156,7 +156,7 @@ fn released_completion_codes_still_verify() {
         Some(format!("{code}: {error}"))
     });
     let rejections: Vec<_> = rejections.collect();
-    // If this fails, see the module comment of `core/session/src/exercise.rs`.
+    // If this fails, see the module comment of `core/simulator/session/src/exercise.rs`.
     assert!(rejections.is_empty(), "{}", rejections.join("\n"));
 }
 

@@ -2,19 +2,16 @@
 //! the others, so one run reports all failures, and no test is run a second time. The run ends with
 //! a [`Report`].
 
-use std::{
-    fs,
-    path::{Path, PathBuf},
-    process::Command,
-};
+use std::{path::Path, process::Command};
 
-use anyhow::{Context, Result, bail};
+use anyhow::{Result, bail};
 
 use crate::{
     report::Report,
     scope,
     step::{run, run_with_line_handlers, step},
     stopwatch::Stopwatch,
+    workspace::Workspace,
 };
 
 /// A run of checks.
@@ -48,11 +45,8 @@ impl<'a> Checks<'a> {
     /// Returns the manifests of the packages that compare this project with other implementations.
     /// Each is in a folder `peers`, outside the workspace.
     pub fn peer_manifests(&self) -> Result<Vec<String>> {
-        let mut folders = vec![PathBuf::from("tests")];
-        for entry in fs::read_dir(self.root.join("core")).context("cannot list core")? {
-            folders.push(Path::new("core").join(entry?.file_name()));
-        }
-        let manifests = folders.iter().map(|folder| folder.join("peers/Cargo.toml"));
+        let workspace = Workspace::read(self.root)?;
+        let manifests = workspace.folders().map(|folder| folder.join("peers/Cargo.toml"));
         Ok(manifests
             .filter(|file| self.root.join(file).is_file())
             .map(|file| file.display().to_string())

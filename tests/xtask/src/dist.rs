@@ -161,7 +161,7 @@ impl Release<'_> {
         let version = &serde_json::from_str::<serde_json::Value>(&manifest)?["version"];
         ensure!(
             version == VERSION,
-            "the site is of version {version}, not {VERSION}: see web/module/package.json"
+            "the site is of version {version}, not {VERSION}: see web/programs/module/package.json"
         );
         let site = self.stage.join(format!("switchyard-site-{VERSION}"));
         site::copy_changed_files(&built, &site)?;

@@ -32,7 +32,7 @@ const TYPESCRIPT_PROJECTS: [(&str, &str); 4] = [
     ("static/header", "the types of the site's scripts"),
     ("static/teach", "the types of the teachers' and students' forms"),
     ("static/manual/nodes/javascript", "the types of the nodes in JavaScript"),
-    ("core/own-raft/src/javascript", "the types of the harness for a student's Raft"),
+    ("core/checkers/own-raft/src/javascript", "the types of the harness for a student's Raft"),
 ];
 
 /// Lints the crate `name`, or everything. Returns whether all checks passed. `all` adds the whole

@@ -27,8 +27,8 @@ const NPM_MANIFESTS: [(&str, &str); 2] = [
 /// The npm manifests that pin the wasm build of QuickJS. They are apart from those of the tools, so
 /// that a build fetches only 1 MB.
 const QUICKJS_MANIFESTS: [(&str, &str); 2] = [
-    ("package.json", include_str!("../../../web/engine/quickjs/package.json")),
-    ("package-lock.json", include_str!("../../../web/engine/quickjs/package-lock.json")),
+    ("package.json", include_str!("../../../web/programs/engine/quickjs/package.json")),
+    ("package-lock.json", include_str!("../../../web/programs/engine/quickjs/package-lock.json")),
 ];
 /// The npm package with the wasm build of QuickJS.
 pub const QUICKJS_PACKAGE: &str = "@jitl/quickjs-ng-wasmfile-release-sync";

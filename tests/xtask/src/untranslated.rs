@@ -9,9 +9,9 @@ use anyhow::{Result, ensure};
 
 use crate::source_search::search_rust_files;
 
-/// The crates of the core whose errors the playground shows.
+/// The folders in `core` of the crates whose errors the playground shows.
 const TRANSLATED_CRATES: [&str; 8] =
-    ["base", "import", "policies", "scenario", "script", "session", "trace", "world"];
+    ["foundation/base", "readers/import", "simulator/policies", "simulator/scenario", "simulator/script", "simulator/session", "simulator/trace", "simulator/world"];
 /// The source texts after which an expression is an error.
 const ERROR_OPENINGS: [&str; 4] = ["Err(", "ok_or(", "ok_or_else(||", "map_err(|_|"];
 

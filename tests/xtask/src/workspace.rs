@@ -101,6 +101,11 @@ impl Workspace {
         })
     }
 
+    /// Returns the folders of all packages, relative to the workspace's root.
+    pub fn folders(&self) -> impl Iterator<Item = &Path> {
+        self.0.iter().map(|package| Path::new(&package.folder))
+    }
+
     /// Returns the names of the published packages.
     pub fn published(&self) -> impl Iterator<Item = &str> {
         self.0.iter().filter(|package| package.is_published).map(|package| package.name.as_str())

@@ -37,7 +37,7 @@ pub fn write(root: &Path, site: &Path, profile: Profile) -> Result<()> {
         folder.join(format!("{name}.d.ts")),
         public_declarations(&bindings.declarations)? + INTERPRETER_TYPE,
     )?;
-    let source = root.join("web/module");
+    let source = root.join("web/programs/module");
     for file in ["package.json", "node.js", "README.md"] {
         fs::copy(source.join(file), folder.join(file))
             .with_context(|| format!("cannot copy {file}"))?;

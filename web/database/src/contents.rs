@@ -159,7 +159,7 @@ fn read_runs(
     reader: &Reader,
     unlisted: &mut usize,
 ) -> Result<BTreeMap<i64, StoredRun>, CorruptFile> {
-    // Columns are numbered as in `core/session/src/export/database/1.sql`.
+    // Columns are numbered as in `core/simulator/session/src/export/database/1.sql`.
     let mut runs = latest_rows(reader, "runs", unlisted, |row| {
         let text = |column: usize| text(row, column).map(str::to_owned);
         let state = match &*text(8)? {

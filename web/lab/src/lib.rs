@@ -1,7 +1,7 @@
 //! The page of the laboratory, `lab/` on the site, which draws runs of distributed systems and
 //! searches them for violations.
 //!
-//! Simulating, checking and drawing all happen in web workers (`web/engine`), so this program is
+//! Simulating, checking and drawing all happen in web workers (`web/programs/engine`), so this program is
 //! small and searches never block rendering.
 //!
 //! | module | job |

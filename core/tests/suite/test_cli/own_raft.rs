@@ -9,7 +9,7 @@ use std::process::Command;
 use switchyard_own_raft::{Rule, SharedRaft};
 
 pub const STARTER: &str = include_str!("../../../../static/own-raft/raft.js");
-pub const CORRECT: &str = include_str!("../../../laboratory/tests/nodes/correct.js");
+pub const CORRECT: &str = include_str!("../../../checkers/laboratory/tests/nodes/correct.js");
 const PYTHON_STARTER: &str = include_str!("../../../../static/own-raft/raft.py");
 const PYTHON_HANDLERS: &str = include_str!("../../nodes/correct_raft.py");
 

@@ -4,9 +4,9 @@ use super::{EXAMPLES_DIR, Folder, assert_output};
 use std::fs;
 use std::process::Command;
 
-const CORRECT: &str = include_str!("../../../laboratory/tests/nodes/correct.js");
+const CORRECT: &str = include_str!("../../../checkers/laboratory/tests/nodes/correct.js");
 const HOST: &str =
-    concat!(env!("CARGO_MANIFEST_DIR"), "/laboratory/tests/nodes/reporting_raft.mjs");
+    concat!(env!("CARGO_MANIFEST_DIR"), "/checkers/laboratory/tests/nodes/reporting_raft.mjs");
 const FLAGS: &str = "-w lin-kv --node-count 3 --concurrency 2n --time-limit 6 --rate 30 \
     --clock virtual --nemesis-interval 1";
 

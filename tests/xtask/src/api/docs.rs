@@ -5,7 +5,7 @@ use std::{collections::BTreeMap, fs, path::Path, process::Command};
 use anyhow::{Context, Result};
 use serde_json::Value;
 
-use crate::{files::list_files, programs::target_dir, step::run};
+use crate::{files::list_files, programs::target_dir, step::run, workspace::Workspace};
 
 /// Rustdoc's flags. Hidden items are included because hidden modules define items that are
 /// re-exported publicly.
@@ -36,15 +36,8 @@ impl Docs {
             "--features",
             "schema,history,script",
         ]);
-        rustdoc.args(["-p", "switchyard"]);
-        for entry in fs::read_dir(root.join("core"))? {
-            let folder = entry?.path();
-            if folder.join("Cargo.toml").is_file() {
-                rustdoc.arg(format!(
-                    "-pswitchyard-{}",
-                    folder.file_name().unwrap_or_default().display()
-                ));
-            }
+        for package in Workspace::read(root)?.published() {
+            rustdoc.args(["-p", package]);
         }
 
         // The JSON format is unstable, so a stable rustdoc writes it only with `RUSTC_BOOTSTRAP`.

@@ -85,20 +85,20 @@ pub const EXTRA_READERS: &[Row] = &[
     (&["static/manual/scenarios"], &["core/tests/suite/added_scenario_keys.rs"]),
     // The site has copies of files in these folders.
     (&["core/examples"], BOOK_TESTS),
-    (&["web/module"], &["web/bundle", BROWSER_TESTS, PAGE_TESTS]),
+    (&["web/programs/module"], &["web/bundle", BROWSER_TESTS, PAGE_TESTS]),
     // The search for paths cannot tell this file from the module's README, which is copied.
     (&["README.md"], &["web/bundle"]),
     // Nor can it tell this one from the top README.
     (&["core/README.md"], &[MANUAL_EXAMPLES]),
     // These fixtures are shared.
-    (&["core/import/tests/foreign", "core/session/tests/added-keys.yaml"], &["core"]),
-    (&["core/import/tests/foreign", "core/tests/tables.xlsx"], &["tests/e2e/files.rs"]),
+    (&["core/readers/import/tests/foreign", "core/simulator/session/tests/added-keys.yaml"], &["core"]),
+    (&["core/readers/import/tests/foreign", "core/tests/tables.xlsx"], &["tests/e2e/files.rs"]),
     (&["core/tests/tier-keys.yaml"], &["tests/e2e/module.rs"]),
-    (&["core/laboratory/tests/nodes"], &["core/tests/suite/test_cli.rs", "tests/e2e/own_raft.rs"]),
-    (&["core/laboratory/tests/nodes", "core/quickjs/tests"], &["tests/e2e/quickjs.rs"]),
-    (&["web/engine/quickjs"], &["tests/xtask", BROWSER_TESTS]),
-    (&["static/own-raft"], &["core/laboratory"]),
-    (&["static/homework"], &["core/questions"]),
+    (&["core/checkers/laboratory/tests/nodes"], &["core/tests/suite/test_cli.rs", "tests/e2e/own_raft.rs"]),
+    (&["core/checkers/laboratory/tests/nodes", "core/checkers/quickjs/tests"], &["tests/e2e/quickjs.rs"]),
+    (&["web/programs/engine/quickjs"], &["tests/xtask", BROWSER_TESTS]),
+    (&["static/own-raft"], &["core/checkers/laboratory"]),
+    (&["static/homework"], &["core/course/questions"]),
     (&["static/learn/scenarios"], &["web/view"]),
     (&["static/styles/tokens.css"], &["core/diagram", "tests/suite/colours.rs"]),
 ];

@@ -116,24 +116,24 @@ fn the_tables_name_existing_files_and_test_programs() {
 #[test]
 fn a_library_chooses_its_dependents_and_the_site() {
     for (reader, expected) in [
-        ("core/world/src/lib.rs", true),
+        ("core/simulator/world/src/lib.rs", true),
         ("web/src/lib.rs", true),
-        ("core/import/tests/suite/main.rs", true),
+        ("core/readers/import/tests/suite/main.rs", true),
         ("tests/e2e/race.rs", true),
-        ("core/base/src/lib.rs", false),
+        ("core/foundation/base/src/lib.rs", false),
         // This crate depends on `import`, where only the tests use `world`.
-        ("core/office/src/lib.rs", false),
+        ("core/readers/office/src/lib.rs", false),
     ] {
-        assert_eq!(chooses("core/world/src/deleted.rs", reader), expected, "{reader}");
+        assert_eq!(chooses("core/simulator/world/src/deleted.rs", reader), expected, "{reader}");
     }
-    assert!(plan(&["core/world/src/lib.rs"]).has_wasm_tests);
+    assert!(plan(&["core/simulator/world/src/lib.rs"]).has_wasm_tests);
 }
 
 #[test]
 fn a_test_file_chooses_neither_dependents_nor_the_site() {
-    let path = "core/world/tests/suite/main.rs";
+    let path = "core/simulator/world/tests/suite/main.rs";
     assert!(chooses(path, path));
-    assert!(!chooses(path, "core/session/src/lib.rs"));
+    assert!(!chooses(path, "core/simulator/session/src/lib.rs"));
     assert_eq!(plan(&[path]).end_to_end, []);
 }
 
@@ -157,10 +157,10 @@ fn a_whole_program_replaces_its_modules() {
 fn an_unknown_path_chooses_everything_and_no_path_nothing() {
     for path in [
         "Cargo.lock",
-        "core/world/Cargo.toml",
-        "core/world/build.rs",
+        "core/simulator/world/Cargo.toml",
+        "core/simulator/world/build.rs",
         "core/removed/src/lib.rs",
-        "core/session/static/scenarios",
+        "core/simulator/session/static/scenarios",
         "static/learn/exercises/queues.yaml",
         "static/manual-2/a.md",
         "static/scenarios/aging.yaml",

@@ -1,5 +1,5 @@
 //! Strings for "Write your own Raft". Its task is in `static/own-raft`, and its rules and reports
-//! are in `core/own-raft`.
+//! are in `core/checkers/own-raft`.
 
 texts! {
     OwnRaftTitle: "Write your own Raft", "自己写一个 Raft";

@@ -1,0 +1,13 @@
+//! Locates the `static` folder for `static_text!`, the macro that embeds its files. A published
+//! package contains the folder, since `cargo package` follows symbolic links. A checkout without
+//! symbolic links, as on Windows, has it only in the repository's root.
+
+fn main() {
+    let folder = if std::path::Path::new("../../../static/scenarios").is_dir() {
+        "../../../static"
+    } else {
+        "static"
+    };
+    println!("cargo::rustc-env=SWITCHYARD_STATIC={folder}");
+    println!("cargo::rerun-if-changed=build.rs");
+}
