@@ -496,7 +496,8 @@ fn module_api_matches_the_golden_declarations() -> Result<()> {
     let [lines, types] =
         [&declared, &types].map(|text| text.lines().map(str::trim).collect::<Vec<_>>());
     let types_start = lines.windows(types.len()).position(|window| window == types);
-    let types_start = types_start.context("the types are not those of web/programs/module/types.d.ts")?;
+    let types_start =
+        types_start.context("the types are not those of web/programs/module/types.d.ts")?;
     let is_outside_types =
         |number: &usize| !(types_start..types_start + types.len()).contains(number);
     let calls: String = declared

@@ -29,7 +29,10 @@ fn picture_modules_are_layered() {
 
 #[test]
 fn diagnosis_modules_are_layered() {
-    assert_eq!(layering_violations(&read_sources("../core/simulator/diagnosis/src"), &["wording"]), [""; 0]);
+    assert_eq!(
+        layering_violations(&read_sources("../core/simulator/diagnosis/src"), &["wording"]),
+        [""; 0]
+    );
 }
 
 #[test]

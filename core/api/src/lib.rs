@@ -10,7 +10,7 @@ pub use switchyard_algorithms::{kube, optimize};
 // `candidate` has the options of a scheduling decision, `order` sorting, and `hint` "did you mean"
 // suggestions.
 pub use switchyard_base::program;
-pub use switchyard_base::{candidate, interpreter, limit, numbers, order, quantity, yaml};
+pub use switchyard_base::{candidate, interpreter, limit, numbers, order, packing, quantity, yaml};
 pub use switchyard_base::{clock, dist, event_queue, failure, graph, hint, ids, policy, rng};
 pub use switchyard_consensus as consensus;
 pub use switchyard_diagnosis as diagnosis;

@@ -10,8 +10,16 @@ use anyhow::{Result, ensure};
 use crate::source_search::search_rust_files;
 
 /// The folders in `core` of the crates whose errors the playground shows.
-const TRANSLATED_CRATES: [&str; 8] =
-    ["foundation/base", "readers/import", "simulator/policies", "simulator/scenario", "simulator/script", "simulator/session", "simulator/trace", "simulator/world"];
+const TRANSLATED_CRATES: [&str; 8] = [
+    "foundation/base",
+    "readers/import",
+    "simulator/policies",
+    "simulator/scenario",
+    "simulator/script",
+    "simulator/session",
+    "simulator/trace",
+    "simulator/world",
+];
 /// The source texts after which an expression is an error.
 const ERROR_OPENINGS: [&str; 4] = ["Err(", "ok_or(", "ok_or_else(||", "map_err(|_|"];
 

@@ -10,9 +10,9 @@ use super::schedule::Schedule;
 use super::store::Store;
 use super::threat::ThreatScenario;
 use serde::{Deserialize, Serialize};
+use switchyard_base::packing::{pack, unpack};
 use switchyard_scenario::is_default;
 use switchyard_scenario::{Problem, ScenarioError, read_checked, to_yaml};
-use switchyard_session::internal::{pack, unpack};
 use switchyard_session::link::LINK_LIMIT;
 
 /// The keys that distinguish an experiment from a scenario of the scheduler. A file has one of

@@ -5,7 +5,7 @@
 
 use crate::{Failure, Stage, limits};
 use serde::{Deserialize, Serialize};
-use switchyard_session::internal::{pack, unpack};
+use switchyard_base::packing::{pack, unpack};
 
 /// The start of the fragment of such a link. The digit is the version of the format.
 pub const LINK_PREFIX: &str = "r1.";

@@ -24,6 +24,7 @@ pub mod graph;
 pub mod order;
 pub mod yaml;
 pub mod limit;
+pub mod packing;
 pub mod candidate;
 pub mod interpreter;
 pub mod quantity;

@@ -16,8 +16,7 @@ use switchyard_base::hint::truncate_for_message;
 use switchyard_base::yaml::{self, Node, NodeDeserializer, Pair, ReadError, SourcePosition, Value};
 use switchyard_text::{localise, message, phrase};
 
-/// Maximum length of a scenario text, in bytes.
-pub const TEXT_LIMIT: usize = 10_000_000;
+pub use switchyard_base::limit::TEXT_LIMIT;
 
 /// An error in a scenario text, with its position.
 #[derive(Clone, Debug, PartialEq, Eq)]

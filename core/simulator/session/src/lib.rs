@@ -21,7 +21,6 @@ mod compat;
 pub mod internal {
     pub use crate::export::control::{exceeds_lease_drift, invariant_name};
     pub use crate::export::text_table::{Column, TextTable};
-    pub use crate::link::packing::{pack, unpack};
     pub use crate::race::setting::remove_policy_changes;
     pub use crate::race::violation::{VIOLATION_PREFIXES, unexpected_violation};
     pub use crate::race::{notation::expand_range, unusable_seeds::UnusableSeeds};

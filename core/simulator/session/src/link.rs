@@ -17,7 +17,6 @@ use switchyard_base::clock::Time;
 use switchyard_scenario::{AddedScenarioKeys, Policies, Problem, RunConfig, Scenario, Step};
 use switchyard_text::localise;
 
-pub(crate) mod packing;
 mod payload;
 
 /// The contents of a link as of version 0.1.0. [`RunLink`] adds the later scenario keys.

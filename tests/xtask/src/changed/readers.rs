@@ -91,11 +91,20 @@ pub const EXTRA_READERS: &[Row] = &[
     // Nor can it tell this one from the top README.
     (&["core/README.md"], &[MANUAL_EXAMPLES]),
     // These fixtures are shared.
-    (&["core/readers/import/tests/foreign", "core/simulator/session/tests/added-keys.yaml"], &["core"]),
+    (
+        &["core/readers/import/tests/foreign", "core/simulator/session/tests/added-keys.yaml"],
+        &["core"],
+    ),
     (&["core/readers/import/tests/foreign", "core/tests/tables.xlsx"], &["tests/e2e/files.rs"]),
     (&["core/tests/tier-keys.yaml"], &["tests/e2e/module.rs"]),
-    (&["core/checkers/laboratory/tests/nodes"], &["core/tests/suite/test_cli.rs", "tests/e2e/own_raft.rs"]),
-    (&["core/checkers/laboratory/tests/nodes", "core/checkers/quickjs/tests"], &["tests/e2e/quickjs.rs"]),
+    (
+        &["core/checkers/laboratory/tests/nodes"],
+        &["core/tests/suite/test_cli.rs", "tests/e2e/own_raft.rs"],
+    ),
+    (
+        &["core/checkers/laboratory/tests/nodes", "core/checkers/quickjs/tests"],
+        &["tests/e2e/quickjs.rs"],
+    ),
     (&["web/programs/engine/quickjs"], &["tests/xtask", BROWSER_TESTS]),
     (&["static/own-raft"], &["core/checkers/laboratory"]),
     (&["static/homework"], &["core/course/questions"]),

@@ -46,8 +46,9 @@ fn is_one_sentence(summary: &str) -> bool {
 
 /// Checks every policy of `F`, a family (such as queueing) for which a scenario selects a policy.
 fn check_family<F: PolicySlot>(unmet: &mut UnmetRequirements) {
-    let directory =
-        Path::new(env!("CARGO_MANIFEST_DIR")).join("../../core/simulator/policies/src").join(F::NAME);
+    let directory = Path::new(env!("CARGO_MANIFEST_DIR"))
+        .join("../../core/simulator/policies/src")
+        .join(F::NAME);
     for (index, entry) in F::TABLE.iter().enumerate() {
         let Entry { key, summary, source, .. } = *entry;
         let module_source =

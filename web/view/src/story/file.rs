@@ -8,7 +8,7 @@ use serde::Deserialize;
 use std::fmt::Write as _;
 use switchyard_api::clock::{Duration, Time};
 use switchyard_api::exercise::LocalisedText;
-use switchyard_api::internal::{pack, unpack};
+use switchyard_api::packing::{pack, unpack};
 use switchyard_api::predicate::Predicate;
 use switchyard_api::scenario::model::Model;
 use switchyard_api::scenario::{Input, RunConfig, ScenarioError, Step, to_inline_yaml};

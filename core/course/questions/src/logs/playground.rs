@@ -9,9 +9,8 @@ use super::safety::Entry;
 use super::wording::{name, names, votes_of};
 use super::{Log, common_length};
 use crate::markup::Lang;
-use base64::Engine as _;
-use base64::engine::general_purpose::URL_SAFE_NO_PAD;
 use serde_json::{Map, Value, json};
+use switchyard_base::packing::pack;
 use switchyard_text::translate;
 
 /// The time that each message takes. All times in this file are in milliseconds.
@@ -21,8 +20,6 @@ const ROUND_TRIP: usize = 2 * LATENCY;
 const REACTION: usize = 5;
 /// The pause between a crash, the restart and the next election.
 const PAUSE: usize = 100;
-/// The compression level of links.
-const COMPRESSION: u8 = 6;
 
 /// Returns the scenario whose script plays `loss`, and which ends when all logs are equal.
 pub fn loss_scenario(logs: &[Log], entry: &Entry, loss: &Loss) -> Value {
@@ -54,7 +51,7 @@ pub fn sandbox_level(logs: &[Log]) -> Value {
 }
 
 pub(super) fn sandbox_fragment(logs: &[Log]) -> String {
-    format!("exercise=e1.{}", pack(&sandbox_level(logs)))
+    format!("exercise=e1.{}", pack(sandbox_level(logs).to_string().as_bytes()))
 }
 
 pub(super) fn story_fragment(logs: &[Log], entry: &Entry, loss: &Loss) -> String {
@@ -67,7 +64,7 @@ pub(super) fn story_fragment(logs: &[Log], entry: &Entry, loss: &Loss) -> String
         "exact": true,
         "steps": script.steps,
     });
-    format!("story=s1.{}", pack(&file))
+    format!("story=s1.{}", pack(file.to_string().as_bytes()))
 }
 
 fn scenario(logs: &[Log], until: &str) -> Value {
@@ -222,11 +219,4 @@ fn duration(milliseconds: usize) -> String {
 
 fn in_both(text: impl Fn(Lang) -> String) -> Value {
     json!({"en": text(Lang::En), "zh": text(Lang::Zh)})
-}
-
-/// Packs a file as the links of stories and exercises have it.
-fn pack(file: &Value) -> String {
-    let bytes =
-        miniz_oxide::deflate::compress_to_vec_zlib(file.to_string().as_bytes(), COMPRESSION);
-    URL_SAFE_NO_PAD.encode(bytes)
 }

@@ -13,10 +13,11 @@ use super::{
     BRIEFS, CODE_EXERCISES, CodeError, CodeExerciseRules, Design, DesignBrief, EXERCISES, Exercise,
     Grade, LEVELS, Level, RuleViolation, SeedResult, VerifiedSolution, completion_code, released,
 };
+use crate::builtin;
 use crate::session::{AdvanceOutcome, Session, Watch};
-use crate::{builtin, link::packing};
 use switchyard_base::clock::Time;
 use switchyard_base::hint;
+use switchyard_base::packing;
 use switchyard_base::program;
 use switchyard_scenario::{AddedScenarioKeys, RunConfig, Scenario, Step, override_pairs};
 use switchyard_text::{localise, phrase};

@@ -1,6 +1,5 @@
 //! The stored form of a link: its versions, its JSON payload, and the checks of what is read.
 
-use super::packing::{pack, unpack};
 use super::{LINK_LIMIT, Link, LinkError, RunLink, config_with_inputs};
 use crate::builtin;
 use crate::session::{
@@ -14,6 +13,7 @@ use std::fmt;
 use switchyard_base::clock::Time;
 use switchyard_base::hint;
 use switchyard_base::ids::Seq;
+use switchyard_base::packing::{pack, unpack};
 use switchyard_base::program;
 use switchyard_scenario::{
     AddedScenarioKeys, Policies, RunConfig, Scenario, Step, TEXT_LIMIT, from_text,

@@ -11,9 +11,10 @@ use switchyard_kubernetes::{Change, Phrase};
 const PREFERRED: &str = "preferredDuringSchedulingIgnoredDuringExecution";
 
 fn test_vectors(plugin: &str) -> Vec<Value> {
-    let documents =
-        serde_json::Deserializer::from_str(include_str!("../../../../../../tests/oracles/kube.json"))
-            .into_iter::<Value>();
+    let documents = serde_json::Deserializer::from_str(include_str!(
+        "../../../../../../tests/oracles/kube.json"
+    ))
+    .into_iter::<Value>();
     let cases = documents.flat_map(|document| array_items(&document.unwrap()["cases"]).to_vec());
     let cases: Vec<_> = cases.filter(|case| case["plugin"] == plugin).collect();
     assert!(!cases.is_empty(), "{plugin}");

@@ -62,9 +62,10 @@ autoscale: {{services: [{{service: web, class: requests, max: 20, metric: {metri
 
 #[test]
 fn simulated_autoscaler_reproduces_the_published_hpa_cases() {
-    let documents =
-        serde_json::Deserializer::from_str(include_str!("../../../../../../tests/oracles/kube.json"))
-            .into_iter::<Value>();
+    let documents = serde_json::Deserializer::from_str(include_str!(
+        "../../../../../../tests/oracles/kube.json"
+    ))
+    .into_iter::<Value>();
     let hpa =
         documents.map(Result::unwrap).find(|document| document["kind"] == "kube/hpa").unwrap();
     let cases = hpa["cases"].as_array().unwrap();

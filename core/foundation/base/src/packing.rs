@@ -1,10 +1,11 @@
-//! The payload of links to runs, exercises and experiments: zlib in base64url.
+//! The payload of links to runs, exercises, stories and experiments: zlib in base64url.
 
 use base64::Engine as _;
 use base64::engine::general_purpose::URL_SAFE_NO_PAD;
 use miniz_oxide::deflate::compress_to_vec_zlib;
 use miniz_oxide::inflate::{TINFLStatus, decompress_to_vec_zlib_with_limit};
-use switchyard_scenario::TEXT_LIMIT;
+
+use crate::limit::TEXT_LIMIT;
 
 /// Compresses `bytes` with zlib at level 9, and encodes the result as base64url.
 pub fn pack(bytes: &[u8]) -> String {
