@@ -125,8 +125,6 @@ pub struct Outbox<P: Protocol> {
     keeps_notes: bool,
     /// Whether effects other than messages, responses and notes are recorded.
     keeps_all: bool,
-    /// The index up to which the host needs no committed commands.
-    commands_known_to: Index,
 }
 
 impl<P: Protocol> Default for Outbox<P> {
@@ -136,7 +134,6 @@ impl<P: Protocol> Default for Outbox<P> {
             kinds: EffectKinds::default(),
             keeps_notes: true,
             keeps_all: true,
-            commands_known_to: Index::ZERO,
         }
     }
 }
@@ -156,20 +153,6 @@ impl<P: Protocol> Outbox<P> {
     /// Sets whether notes are recorded from now on.
     pub fn keep_notes(&mut self, notes: bool) {
         self.keeps_notes = notes;
-    }
-
-    /// Allows the protocol to leave committed commands and no-ops up to `index` out of
-    /// [`Effect::Apply`]. It then reports its progress by an `Apply` without entries, whose `first`
-    /// follows the last entry left out.
-    #[doc(hidden)]
-    pub fn omit_commands_up_to(&mut self, index: Index) {
-        self.commands_known_to = index;
-    }
-
-    /// Returns whether the commands up to `last` may be left out of [`Effect::Apply`].
-    #[inline]
-    pub(super) fn omits_commands_up_to(&self, last: Index) -> bool {
-        last <= self.commands_known_to
     }
 
     /// Creates an empty outbox that keeps the same kinds of effects as `other`.

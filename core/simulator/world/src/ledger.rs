@@ -76,11 +76,6 @@ impl Ledger {
         self.unfenced = true;
     }
 
-    /// Returns whether reports of outdated attempts are refused.
-    pub(crate) fn is_fenced(&self) -> bool {
-        !self.unfenced
-    }
-
     /// Makes the next clones cheap, by letting them share the older task records.
     pub(crate) fn share_old_records(&mut self) {
         self.records.share_old();

@@ -265,7 +265,6 @@ impl World {
     /// test that the checker notices.
     #[doc(hidden)]
     pub fn disable_fencing(&mut self) {
-        self.control_plane.catch_up_ledgers();
         self.control_plane.ledger_mut().disable_fencing();
         for control in &mut self.control_plane.nodes {
             control.ledger.disable_fencing();

@@ -1,7 +1,7 @@
 //! Committing and applying entries (Raft paper, sections 5.3 and 5.4.2).
 
 use super::{Raft, RaftOutbox, Why};
-use crate::{Entries, Index, Role, Value, quorum};
+use crate::{Index, Role, Value, quorum};
 
 impl<C: Value, S: Value> Raft<C, S> {
     /// Commits the highest entry that a quorum has, if it belongs to the current term. An entry of
@@ -104,13 +104,6 @@ impl<C: Value, S: Value> Raft<C, S> {
         // Do not collect the entries for an outbox that would discard them.
         if !out.keeps_all_effects() {
             self.last_applied = last;
-        }
-        if out.omits_commands_up_to(last)
-            && self.last_applied < last
-            && self.membership_index <= self.last_applied
-        {
-            self.last_applied = last;
-            return out.apply(last.next(), Entries::empty());
         }
 
         while self.last_applied < last {

@@ -6,7 +6,6 @@
 //! | --- | --- |
 //! | `plane` | all control nodes, and the lookup of the leader |
 //! | `node` | a control node's in-memory state |
-//! | `node_ledger` | a control node's ledger, whose updates a follower defers |
 //! | `latest_ledger` | the most up-to-date ledger, which is usually the leader's |
 //! | `disk` | a control node's durable state |
 //! | `corruption` | entries that a disk corrupts, and the reactions to them |
@@ -27,7 +26,6 @@
 
 pub(super) mod plane;
 pub(super) mod node;
-mod node_ledger;
 mod latest_ledger;
 pub(super) mod disk;
 pub(super) mod corruption;

@@ -80,9 +80,6 @@ impl World {
         sink: &mut AnySink<'_>,
     ) {
         let entries = &entries[..];
-        if self.control_plane.nodes[control.index()].ledger.is_deferred() {
-            self.control_plane.catch_up_ledger(control);
-        }
         self.control_plane.prepare_latest_ledger(control, first, entries.len());
 
         let replayed = if self.setup.has_calls {

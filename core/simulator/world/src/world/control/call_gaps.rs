@@ -80,7 +80,7 @@ workload:
             let world = run(control);
             assert_eq!(world.tally().completed, 10_001, "{control}");
             let plane = &world.control_plane;
-            assert!(plane.nodes.iter().all(|node| *node.ledger == *plane.nodes[0].ledger));
+            assert!(plane.nodes.iter().all(|node| node.ledger == plane.nodes[0].ledger));
             for ledger in [plane.ledger(), &plane.nodes[0].ledger] {
                 // A record for each task would take 320,000 bytes.
                 assert!(ledger.snapshot_bytes() < 80_000, "{}", ledger.snapshot_bytes());

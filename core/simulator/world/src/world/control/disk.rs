@@ -66,14 +66,6 @@ impl Disk {
         (self.unsynced.is_none() && self.corrupted_entries.is_empty()).then_some(&mut self.storage)
     }
 
-    /// Returns whether the disk has neither lost nor damaged anything.
-    pub fn has_kept_everything(&self) -> bool {
-        self.lost_writes == 0
-            && self.misread == 0
-            && self.truncated == 0
-            && self.corrupted_entries.is_empty()
-    }
-
     /// Applies `write`, which the node then treats as durable.
     #[inline(never)]
     pub fn write(&mut self, write: Write) {

@@ -58,15 +58,9 @@ impl Host<Process> for Step<'_, '_> {
     {
         let Self { world, control, cause, sink } = self;
         let node = &mut world.control_plane.nodes[control.index()];
-        let deferred_to = match &world.control_plane.replicated {
-            Some(plane) if node.ledger.is_deferred() => plane.last_applied,
-            _ => Index::ZERO,
-        };
         let Some(Hosted { replica, out }) = node.hosted() else { return };
 
         let mut out = out.take().unwrap_or_default();
-        // The first node to apply an entry reports it, so only older entries can be deferred.
-        out.omit_commands_up_to(deferred_to);
         // A note is the reason for a decision, which only the trace needs.
         out.keep_notes(sink.is_enabled);
         handler(replica, &mut out);
@@ -149,7 +143,6 @@ impl World {
             && !replica.is_recovering();
         if let Err(violation) = plane.checker.check_replica(control, replica) {
             self.stats.report_violation(violation, cause, &mut self.timeline, sink);
-            self.control_plane.catch_up_ledgers();
         }
         if has_recovered {
             self.control_plane.update_availability(
@@ -356,20 +349,18 @@ impl World {
             match *effect {
                 Effect::Persist(_) => self.persist(control, effect),
                 Effect::Send { to, .. } => self.send_message([control, to], effect, cause, sink),
-                Effect::Apply { first, ref entries } if entries.is_empty() => {
-                    self.control_plane.defer_entries(control, first.previous())
-                }
                 Effect::Apply { first, ref mut entries } => {
                     self.apply_entries(control, first, &std::mem::take(entries), cause, sink)
                 }
                 Effect::Lead { term } => self.start_serving(control, term, cause, sink),
                 Effect::Restore { .. } => {
                     if let Effect::Restore { index, state } = take_effect(effect) {
-                        self.install_snapshot(control, index, state);
+                        self.control_plane.restore_ledger(control, index, &state);
                     }
                 }
                 Effect::TakeSnapshot { index } => {
-                    snapshot = self.snapshot_request(control, index).or(snapshot);
+                    let node = &mut self.control_plane.nodes[control.index()];
+                    snapshot = node.snapshot_request(index).or(snapshot);
                 }
                 Effect::Respond(_)
                 | Effect::Note(_)

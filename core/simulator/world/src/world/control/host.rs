@@ -12,7 +12,6 @@ use crate::world::control::call_gaps::ReorderWindow;
 use crate::world::control::latest_ledger::LatestLedger;
 use crate::world::control::membership::MembershipOperator;
 use crate::world::control::node::{ControlNode, ProposalReason};
-use crate::world::control::node_ledger::Checkpoint;
 use crate::world::control::plane::ControlPlane;
 use crate::world::network::link::Network;
 use crate::world::scheduler::dispatcher::Dispatcher;
@@ -68,8 +67,6 @@ pub(in crate::world) struct ReplicatedPlane {
     pub initial_ledger: Arc<Ledger>,
     /// The most up-to-date ledger, which has every entry that any node has applied.
     pub latest_ledger: LatestLedger,
-    /// The snapshot that any node took last, from which a follower may replay its deferred entries.
-    pub latest_checkpoint: Option<Checkpoint>,
     /// The index of the last entry that any node has applied.
     pub last_applied: Index,
     /// The reasons for proposed entries, by index and term, kept until some node applies the entry.
@@ -139,7 +136,7 @@ impl World {
         let task_class_count = self.setup.classes.len();
         let gateway =
             crate::world::clients::gateway::Gateway::new(task_class_count, sessions as usize);
-        let mut initial_ledger = Ledger::clone(&self.control_plane.nodes[0].ledger);
+        let mut initial_ledger = self.control_plane.nodes[0].ledger.clone();
         initial_ledger.reset_sessions(sessions as usize, gateway.session_ids());
         let initial_ledger = Arc::new(initial_ledger);
 
@@ -161,7 +158,6 @@ impl World {
             is_first_leader_nominated: false,
             initial_membership: Membership { voters, ..Membership::default() },
             latest_ledger: LatestLedger::Separate(Box::new(Ledger::clone(&initial_ledger))),
-            latest_checkpoint: None,
             initial_ledger,
             last_applied: Index::ZERO,
             proposal_reasons: AscendingMap::default(),
@@ -240,6 +236,14 @@ impl World {
 }
 
 impl ControlPlane {
+    /// Replaces the ledger of `control` with `state`, which contains all entries up to `index`.
+    #[cold]
+    pub(super) fn restore_ledger(&mut self, control: ReplicaId, index: Index, state: &Ledger) {
+        self.unshare_latest_ledger(control);
+        self.nodes[control.index()].ledger = state.clone();
+        self.update_replica(control, |replica| replica.applied = index);
+    }
+
     /// Writes the scenario's initial logs to the disks. `logs` maps a node's name to the terms of
     /// its entries.
     fn write_logs(&mut self, logs: &BTreeMap<String, Vec<u64>>) {

@@ -36,7 +36,7 @@ impl LatestLedger {
         }
     }
 
-    pub fn is_shared_with(&self, control: ReplicaId) -> bool {
+    fn is_shared_with(&self, control: ReplicaId) -> bool {
         matches!(self, Self::SharedWith(owner) if *owner == control)
     }
 
@@ -78,7 +78,7 @@ impl ControlPlane {
         {
             // Only the nodes keep track of terms.
             latest.observe_term(ledger.term());
-            if **latest == **ledger {
+            if **latest == *ledger {
                 plane.latest_ledger = LatestLedger::SharedWith(control);
             }
         }
@@ -104,7 +104,7 @@ impl ControlPlane {
         if let Some(plane) = &mut self.replicated
             && plane.latest_ledger.is_shared_with(control)
         {
-            let copy = Ledger::clone(&self.nodes[control.index()].ledger);
+            let copy = self.nodes[control.index()].ledger.clone();
             plane.latest_ledger = LatestLedger::Separate(Box::new(copy));
         }
     }

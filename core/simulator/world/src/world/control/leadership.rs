@@ -61,7 +61,6 @@ impl World {
         {
             self.control_plane.prepare_handover(predecessor, self.timeline.now);
         }
-        self.control_plane.catch_up_ledger(control);
         self.control_plane.nodes[control.index()].serving = true;
         // In a run with calls, the latest ledger forgets other tasks than the nodes do.
         if !self.setup.has_calls {

@@ -6,12 +6,11 @@
 //! back, in order, and a crash forgets them together with the write. Only the messages that the
 //! protocol releases early do not wait.
 
-use crate::ledger::Command;
+use crate::ledger::{Command, Ledger};
 use crate::world::control::disk::Disk;
 use crate::world::control::host::{Effect, Process};
 use crate::world::control::inbox::DeferredInput;
 use crate::world::control::lapsed_primary::LapsedPrimary;
-use crate::world::control::node_ledger::NodeLedger;
 use crate::world::control::repair::RepairState;
 use crate::world::scheduler::dispatcher::Dispatcher;
 use std::collections::VecDeque;
@@ -21,12 +20,14 @@ use switchyard_base::event_queue::TimerId;
 use switchyard_base::ids::{RegionId, Seq};
 use switchyard_base::order::AscendingMap;
 use switchyard_base::rng::Rng;
-use switchyard_consensus::{AnyTimer, Index, Outbox, Protocol as _, RequestId, Role, Status, Term};
+use switchyard_consensus::{
+    AnyTimer, Index, Outbox, Protocol as _, Request, RequestId, Role, Status, Term,
+};
 use switchyard_trace::trace::DecisionCandidate;
 
 #[derive(Clone)]
 pub(in crate::world) struct ControlNode {
-    pub ledger: NodeLedger,
+    pub ledger: Ledger,
     /// The task dispatcher. Its state is meaningful only while `serving` is set.
     pub dispatcher: Dispatcher,
     /// Whether the node is the leader and its ledger is up to date, so that its dispatcher makes
@@ -75,7 +76,7 @@ pub(in crate::world) struct Replica {
     pub next_draft: u64,
     /// The request ID of the first draft that has not been passed to the protocol.
     pub next_unproposed: u64,
-    /// The index of the last entry that is applied to the node's ledger, or deferred.
+    /// The index of the last entry that is applied to the node's ledger.
     pub applied: Index,
     /// The commit index at the last snapshot. That snapshot has answered all requests for one up to
     /// this index.
@@ -129,7 +130,7 @@ pub(in crate::world) struct ProposalReason {
 impl ControlNode {
     /// Creates the only control node of the control plane `none`.
     pub fn standalone(dispatcher: Dispatcher) -> Self {
-        Self { ledger: NodeLedger::default(), dispatcher, serving: true, replica: None }
+        Self { ledger: Ledger::default(), dispatcher, serving: true, replica: None }
     }
 
     /// Creates a node of a replicated control plane, initially down.
@@ -165,31 +166,37 @@ impl ControlNode {
             commit_at_snapshot: Index::ZERO,
         };
         Self {
-            ledger: NodeLedger::default(),
+            ledger: Ledger::default(),
             dispatcher,
             serving: false,
             replica: Some(Box::new(replica)),
         }
     }
+
+    /// Returns the request that gives the protocol a snapshot of the ledger, which has everything
+    /// up to `index`.
+    ///
+    /// A protocol asks with every commit until it has a snapshot, so several requests can wait
+    /// behind a slow disk. All but the first get `None`, since each snapshot is one more write.
+    #[cold]
+    pub fn snapshot_request(&mut self, index: Index) -> Option<Request<Command, Arc<Ledger>>> {
+        let replica = self.replica.as_mut()?;
+        if index <= replica.commit_at_snapshot {
+            return None;
+        }
+        replica.commit_at_snapshot = if replica.held_effects.is_empty() {
+            index
+        } else {
+            replica.process.as_ref()?.status().commit
+        };
+
+        self.ledger.share_old_records();
+        let state = Arc::new(self.ledger.clone());
+        Some(Request::Snapshot { index, bytes: state.snapshot_bytes(), state })
+    }
 }
 
 impl Replica {
-    /// Returns whether to answer the protocol's request for a snapshot up to `index`.
-    ///
-    /// A protocol asks with every commit until it has a snapshot, so several requests can wait
-    /// behind a slow disk. Only the first is answered, since each snapshot is one more write.
-    pub fn begin_snapshot(&mut self, index: Index) -> bool {
-        if index <= self.commit_at_snapshot {
-            return false;
-        }
-        self.commit_at_snapshot = match &self.process {
-            _ if self.held_effects.is_empty() => index,
-            Some(process) => process.status().commit,
-            None => return false,
-        };
-        true
-    }
-
     /// Returns whether the node is up and not paused.
     pub fn is_healthy(&self) -> bool {
         self.process.is_some() && !self.paused

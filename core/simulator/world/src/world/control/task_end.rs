@@ -34,7 +34,6 @@ impl World {
             let violation =
                 Violation { invariant, replica: control, term: Term(0), index: Index::ZERO };
             self.stats.report_violation(violation, cause, &mut self.timeline, sink);
-            self.control_plane.catch_up_ledgers();
             return cause;
         }
         self.record(move |recorder, world| recorder.on_task_ended(world, id, None));

@@ -284,7 +284,6 @@ impl Transport<'_> {
 
 impl ReplicaHost<'_> {
     fn crash_replica(&mut self, control: ReplicaId, sink: &mut AnySink<'_>) {
-        self.control_plane.catch_up_ledgers();
         self.control_plane.stop_repair(control, self.timeline);
         let Some(replica) = &mut self.control_plane.nodes[control.index()].replica else { return };
         let lost = replica.pending_write_count();

@@ -1,7 +1,6 @@
 //! Fine-grained fault injection: messages in flight, singly or by link; timers, clocks, disks and
 //! reads of a replicated control plane.
 
-use crate::ledger::Ledger;
 use crate::world::control::plane::ControlPlane;
 use crate::world::network::site::Sites;
 use crate::world::network::site_faults::SiteFaultKind;
@@ -27,9 +26,6 @@ pub(in crate::world) const FIRST_READ_ID: u64 = 1 << 48;
 impl World {
     /// Handles a fault injection `input`. Returns `false` for any other input.
     pub(in crate::world) fn on_injection(&mut self, input: &Input, sink: &mut AnySink<'_>) -> bool {
-        // An injection may read a ledger, or change a disk so that its node must not defer entries.
-        self.control_plane.catch_up_ledgers();
-
         match input {
             Input::Isolate(name) => {
                 if let Ok(site) = self.sites().site_by_name(name) {
@@ -90,7 +86,7 @@ impl World {
                     return;
                 };
                 // Unlike `snapshot_request`, this also snapshots a ledger that has not changed.
-                let state = Arc::new(Ledger::clone(&control.ledger));
+                let state = Arc::new(control.ledger.clone());
                 let bytes = control.ledger.snapshot_bytes();
                 let request = Request::Snapshot { index, state, bytes };
                 world.step_on_request(node, request, None, sink);

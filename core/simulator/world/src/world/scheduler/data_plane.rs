@@ -255,7 +255,6 @@ impl ControlPlane {
         timeline: &mut Timeline,
     ) {
         stats.counts.last_change_at = timeline.now;
-        self.catch_up_ledgers();
         for control in &mut self.nodes {
             control.dispatcher.readmit(node, &control.ledger);
         }

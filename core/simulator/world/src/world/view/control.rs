@@ -64,8 +64,6 @@ impl ControlPlane {
         });
         let process = replica.process.as_ref().or(restarted.as_ref())?;
         let is_leader = replica.is_up() && process.status().role == Role::Leader;
-        // The ledger is this node's copy of the scheduler's replicated state.
-        let ledger = self.ledger_of(id);
 
         Some(ControlView {
             id,
@@ -107,8 +105,9 @@ impl ControlPlane {
             disk_misread: replica.disk.misread,
             disk_truncated: replica.disk.truncated,
             repairing: replica.repairing.is_some(),
-            sessions: ledger.session_count() as u32,
-            open: ledger.open_tasks().count() as u32,
+            // The ledger is this node's copy of the scheduler's replicated state.
+            sessions: node.ledger.session_count() as u32,
+            open: node.ledger.open_tasks().count() as u32,
         })
     }
 
