@@ -15,7 +15,7 @@ use switchyard::consensus::{Consensus, profile};
 use switchyard::policy::Family as _;
 use switchyard::rng::Rng;
 use switchyard::scenario::RunConfig;
-use switchyard::trace::Fingerprint;
+use switchyard::trace::{Discard, Fingerprint};
 use switchyard::world::World;
 use wasm_bindgen_test::wasm_bindgen_test;
 
@@ -44,7 +44,12 @@ fn every_built_in_scenario_leaves_the_same_trace() {
         let config = RunConfig::parse(text).expect("built-in scenarios read");
         let mut world = World::from_config(&config).expect("built-in scenarios are sound");
         let mut fingerprint = Fingerprint::default();
+        let mut whole_events = Fingerprint::default();
+        // A fingerprint alone hashes each event from its parts, but beside a sink it hashes it whole.
+        world.clone().run(Time::NEVER, &mut whole_events.wrap_sink(&mut Discard));
         world.run(Time::NEVER, &mut fingerprint);
+        assert_eq!(fingerprint, whole_events, "{key}");
+
         let events = world.next_seq().0;
         writeln!(actual, "{key} {fingerprint} of {events} events")
             .expect("a string takes anything");

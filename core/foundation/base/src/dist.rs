@@ -109,7 +109,7 @@ impl Sampler {
     }
 
     /// Draws a duration, rounded to the nearest microsecond and capped at [`LONGEST_MICROS`].
-    #[cfg_attr(inline_hot_paths, inline(always))]
+    #[inline]
     pub fn sample(&self, rng: &mut Rng) -> Duration {
         match self.0 {
             Shape::Fixed(length) => length,
@@ -119,23 +119,6 @@ impl Sampler {
             Shape::Uniform { low, span } => Duration(low + rng.below(span)),
             Shape::Skewed(ref skewed) => skewed.sample(rng),
         }
-    }
-
-    /// Draws like [`Self::sample`], but inlines only the distributions that most latencies have.
-    #[doc(hidden)]
-    #[cfg_attr(inline_hot_paths, inline(always))]
-    pub fn sample_latency(&self, rng: &mut Rng) -> Duration {
-        match self.0 {
-            _ if !cfg!(inline_hot_paths) => self.sample(rng),
-            Shape::Uniform { low, span } => Duration(low + rng.below(span)),
-            Shape::Fixed(length) => length,
-            _ => self.sample_out_of_line(rng),
-        }
-    }
-
-    #[inline(never)]
-    fn sample_out_of_line(&self, rng: &mut Rng) -> Duration {
-        self.sample(rng)
     }
 }
 

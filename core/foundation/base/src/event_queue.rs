@@ -154,7 +154,7 @@ impl<T: Copy> EventQueue<T> {
     /// Adds an item like [`EventQueue::push`], but faster if the entries of `lane` are added nearly
     /// in the order of their due times.
     #[doc(hidden)]
-    #[cfg_attr(inline_hot_paths, inline(always))]
+    #[inline]
     pub fn push_to_lane(&mut self, lane: Lane, at: Time, item: T) {
         let entry = Entry { at: at.0, order: self.next_order(lane.rank()) | NO_SLOT, item };
         // The new entry has the same rank as the others and is newer, so only times need comparing.
@@ -184,7 +184,7 @@ impl<T: Copy> EventQueue<T> {
     }
 
     /// Adds a cancellable item. At most 16 million of them may be pending at once.
-    #[cfg_attr(inline_hot_paths, inline(always))]
+    #[inline]
     pub fn set_timer(&mut self, at: Time, rank: EventRank, item: T) -> TimerId {
         let slot = self.free_slots.pop().unwrap_or_else(|| {
             self.owners.push(SlotOwner::default());
@@ -202,7 +202,7 @@ impl<T: Copy> EventQueue<T> {
     /// `rank` and `item` must be those that `id` was set with. A timeout that is postponed
     /// repeatedly does not move in the heap until it reaches the top.
     #[doc(hidden)]
-    #[cfg_attr(inline_hot_paths, inline(always))]
+    #[inline]
     pub fn reset_timer(&mut self, id: TimerId, at: Time, rank: EventRank, item: T) -> TimerId {
         let Some(queued) =
             self.owner(id).filter(|owner| owner.queued_at <= at.0).map(|owner| owner.queued_order)
@@ -227,7 +227,7 @@ impl<T: Copy> EventQueue<T> {
     }
 
     /// Cancels a timer, and returns whether it was still pending.
-    #[cfg_attr(inline_hot_paths, inline(always))]
+    #[inline]
     pub fn cancel(&mut self, id: TimerId) -> bool {
         let Some(queued) = self.owner(id).map(|owner| owner.queued_order) else { return false };
         self.free_slot(id.0);
@@ -244,7 +244,7 @@ impl<T: Copy> EventQueue<T> {
     }
 
     /// Returns the due time of the earliest entry.
-    #[cfg_attr(inline_hot_paths, inline(always))]
+    #[inline]
     pub fn peek(&mut self) -> Option<Time> {
         let Some(message) = self.lanes[Lane::Transit as usize].first() else {
             let (earliest, lane) = self.earliest_other();
@@ -294,7 +294,7 @@ impl<T: Copy> EventQueue<T> {
 
     /// Removes and returns the entry that [`EventQueue::peek`] just found. Panics if `peek`
     /// returned `None`.
-    #[cfg_attr(inline_hot_paths, inline(always))]
+    #[inline]
     pub fn pop_peeked(&mut self) -> (Time, T) {
         self.len -= 1;
         // Each arm knows the address of its lane.
@@ -337,7 +337,7 @@ impl<T: Copy> EventQueue<T> {
         }
     }
 
-    #[cfg_attr(inline_hot_paths, inline(always))]
+    #[inline]
     fn add_to_heap(&mut self, entry: Entry<T>) {
         self.others_from = self.others_from.min(entry.at);
         self.heap.insert(entry);

@@ -134,8 +134,7 @@ impl Rng {
 
     /// Returns a uniform number in `0..n`, by Lemire's multiplication with rejection. `n` must not
     /// be 0.
-    #[cfg_attr(inline_hot_paths, inline(always))]
-    #[cfg_attr(not(inline_hot_paths), inline)]
+    #[inline]
     pub fn below(&mut self, n: u64) -> u64 {
         assert!(n > 0, "a choice among nothing");
         let product = u128::from(self.next_u64()) * u128::from(n);

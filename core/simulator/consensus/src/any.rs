@@ -249,7 +249,7 @@ macro_rules! protocols {
         /// The event handlers of [`Protocol`], dispatched through a [`Host`].
         #[doc(hidden)]
         impl<C: Value, S: Value> AnyReplica<C, S> {
-            #[cfg_attr(inline_hot_paths, inline(always))]
+            #[inline(always)]
             pub fn host_message(host: impl Host<Self>, from: ReplicaId, message: AnyMessage<C, S>) {
                 match message {
                     $(AnyMessage::$Name(message) => {
@@ -267,7 +267,7 @@ macro_rules! protocols {
             }
 
             /// Passes `request` to the replica of `host`. `params` only selects the protocol.
-            #[cfg_attr(inline_hot_paths, inline(always))]
+            #[inline(always)]
             pub fn host_request(host: impl Host<Self>, params: &AnyParams, request: Request<C, S>) {
                 match params {
                     $(AnyParams::$Name(_) => {
@@ -279,7 +279,7 @@ macro_rules! protocols {
 
         impl<C: Value, S: Value> AnyMessage<C, S> {
             /// Returns the kind of this message.
-            #[cfg_attr(inline_hot_paths, inline(always))]
+            #[inline(always)]
             pub fn name(&self) -> MessageName {
                 match self {
                     $(Self::$Name(message) => MessageName { protocol: ProtocolIndex::$Name as u8, kind: message.kind() }),+
@@ -435,7 +435,7 @@ macro_rules! protocols {
                 }
             }
 
-            #[cfg_attr(inline_hot_paths, inline(always))]
+            #[inline(always)]
             fn status(&self) -> Status {
                 match self {
                     $(Self::$Name(hosted) => any::linked!($Name, hosted.replica.status())),+
@@ -508,7 +508,7 @@ macro_rules! protocols {
                 }
             }
 
-            #[cfg_attr(inline_hot_paths, inline(always))]
+            #[inline(always)]
             fn write(storage: &mut AnyStorage<C, S>, write: AnyWrite<C, S>) {
                 match write {
                     $(AnyWrite::$Name(write) => {

@@ -88,7 +88,7 @@ impl<P: Protocol> fmt::Debug for Effect<P> {
 #[doc(hidden)]
 pub struct EffectKinds {
     /// Whether there is a note or a change of a timer, which never wait for a write.
-    has_immediate: bool,
+    pub has_immediate: bool,
     /// Whether there is an effect other than a note or a change of a timer.
     pub has_deferrable: bool,
     /// Whether there is an [`Effect::Persist`].
@@ -98,7 +98,7 @@ pub struct EffectKinds {
 }
 
 impl EffectKinds {
-    #[cfg_attr(inline_hot_paths, inline(always))]
+    #[inline(always)]
     fn add<P: Protocol>(&mut self, effect: &Effect<P>) {
         match effect {
             Effect::Note(_) | Effect::SetTimer { .. } | Effect::CancelTimer(_) => {
@@ -118,8 +118,7 @@ impl EffectKinds {
 #[derive(Clone, Debug)]
 pub struct Outbox<P: Protocol> {
     effects: Vec<Effect<P>>,
-    /// The kinds that were added since `effects` was last emptied. The web pages, where code size
-    /// matters more than speed, do not track them.
+    /// The kinds that were added since `effects` was last emptied.
     kinds: EffectKinds,
     /// Whether [`Effect::Note`]s are recorded.
     keeps_notes: bool,
@@ -178,25 +177,12 @@ impl<P: Protocol> Outbox<P> {
     #[doc(hidden)]
     #[inline]
     pub fn kinds(&self) -> EffectKinds {
-        let mut kinds = self.kinds;
-        if !cfg!(inline_hot_paths) {
-            for effect in &self.effects {
-                kinds.add(effect);
-            }
-        }
-        kinds
-    }
-
-    /// Returns `false` if the outbox is known to have no note and no change of a timer.
-    #[doc(hidden)]
-    #[inline]
-    pub fn may_have_immediate_effects(&self) -> bool {
-        !cfg!(inline_hot_paths) || self.kinds.has_immediate
+        self.kinds
     }
 
     /// Removes and returns all effects in insertion order.
     pub fn drain(&mut self) -> Drain<'_, Effect<P>> {
-        self.reset_kinds();
+        self.kinds = EffectKinds::default();
         self.effects.drain(..)
     }
 
@@ -223,7 +209,7 @@ impl<P: Protocol> Outbox<P> {
     /// Discards all effects.
     #[inline]
     pub fn clear(&mut self) {
-        self.reset_kinds();
+        self.kinds = EffectKinds::default();
         self.effects.clear();
     }
 
@@ -251,7 +237,7 @@ impl<P: Protocol> Outbox<P> {
 
     /// Asks for the result of `write` to be made durable. The write is constructed in place, and
     /// only if this outbox keeps writes.
-    #[cfg_attr(inline_hot_paths, inline(always))]
+    #[inline(always)]
     pub(super) fn persist_with(&mut self, write: impl FnOnce() -> P::Write) {
         if self.keeps_all {
             self.push_with(|| Effect::Persist(write()));
@@ -266,7 +252,7 @@ impl<P: Protocol> Outbox<P> {
 
     /// Sends the result of `message`, constructing it in place, which is cheaper than moving it
     /// into the outbox.
-    #[cfg_attr(inline_hot_paths, inline(always))]
+    #[inline(always)]
     pub fn send_with(&mut self, to: ReplicaId, message: impl FnOnce() -> P::Message) {
         self.push_with(|| Effect::Send { to, message: message() });
     }
@@ -332,7 +318,7 @@ impl<P: Protocol> Outbox<P> {
 
     /// Appends an effect. Reserves capacity first, so that the effect is constructed in place and
     /// not copied.
-    #[cfg_attr(inline_hot_paths, inline(always))]
+    #[inline(always)]
     fn push_with(&mut self, effect: impl FnOnce() -> Effect<P>) {
         // The loop proves to the compiler that there is spare capacity, so it drops the check in
         // `push`.
@@ -340,17 +326,8 @@ impl<P: Protocol> Outbox<P> {
             self.grow();
         }
         let effect = effect();
-        if cfg!(inline_hot_paths) {
-            self.kinds.add(&effect);
-        }
+        self.kinds.add(&effect);
         self.effects.push(effect);
-    }
-
-    #[inline]
-    fn reset_kinds(&mut self) {
-        if cfg!(inline_hot_paths) {
-            self.kinds = EffectKinds::default();
-        }
     }
 
     #[cold]

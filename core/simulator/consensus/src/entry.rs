@@ -254,9 +254,7 @@ impl<C: Clone> Entries<C> {
         }
     }
 
-    /// Clones `entries`, all of which must be commands of `term`. Out of line, the compiler knows
-    /// that they do not overlap their copies, and moves none through the stack.
-    #[cfg_attr(inline_hot_paths, inline(never))]
+    /// Clones `entries`, all of which must be commands of `term`.
     pub(super) fn clone_commands(term: Term, entries: &[Entry<C>]) -> Self {
         Self::from_commands(term, entries.iter().map(Entry::clone_command))
     }
@@ -264,7 +262,7 @@ impl<C: Clone> Entries<C> {
 
 impl<C> Deref for Entries<C> {
     type Target = [Entry<C>];
-    #[cfg_attr(inline_hot_paths, inline(always))]
+    #[inline(always)]
     fn deref(&self) -> &[Entry<C>] {
         match &self.0 {
             Repr::Empty => &[],

@@ -58,8 +58,7 @@ impl<C> Run<C> {
 impl<C: Clone> Run<C> {
     /// Returns at most `count` entries, starting at offset `from`. Entries of an owned run are
     /// copied, which is faster if they are known to be commands of `commands_term`.
-    #[cfg_attr(inline_hot_paths, inline(always))]
-    #[cfg_attr(not(inline_hot_paths), inline)]
+    #[inline(always)]
     fn slice(&self, from: usize, count: usize, commands_term: Option<Term>) -> Entries<C> {
         let entries = match self {
             Self::Shared(entries) => return entries.slice(from, count),
@@ -159,7 +158,7 @@ impl<C> Log<C> {
     }
 
     /// Returns the entry at `index`.
-    #[cfg_attr(inline_hot_paths, inline(always))]
+    #[inline(always)]
     pub fn get(&self, index: Index) -> Option<&Entry<C>> {
         match self.runs.last() {
             Some((first, Run::Owned(entries))) if *first <= index => {
@@ -171,7 +170,7 @@ impl<C> Log<C> {
 
     /// Returns the entry at `index` and those after it in the same run, or nothing if the log lacks
     /// that entry.
-    #[cfg_attr(inline_hot_paths, inline(always))]
+    #[inline(always)]
     pub(crate) fn run_from(&self, index: Index) -> &[Entry<C>] {
         match self.runs.last() {
             Some((first, Run::Owned(entries))) if *first <= index => {
@@ -285,7 +284,7 @@ impl<C> Log<C> {
     }
 
     /// Returns the position in `runs` of the run that holds `index`.
-    #[cfg_attr(inline_hot_paths, inline(always))]
+    #[inline(always)]
     fn run_index(&self, index: Index) -> Option<usize> {
         if index <= self.base_index || index > self.last_index {
             return None;
@@ -308,7 +307,7 @@ impl<C> Log<C> {
 impl<C: Clone> Log<C> {
     /// Appends `entries` after `previous`, replacing any later entries. Returns whether a
     /// membership entry was added or removed. `previous` must be in the log or be its base.
-    #[cfg_attr(inline_hot_paths, inline(always))]
+    #[inline(always)]
     pub fn append(&mut self, previous: Index, entries: Entries<C>) -> bool {
         // Fast path: most calls add one command of the last term. When inlined, the entry moves
         // from the message into the log without an intermediate copy.

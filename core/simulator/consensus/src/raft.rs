@@ -297,12 +297,12 @@ impl<C: Value, S: Value> Protocol for Raft<C, S> {
         self.storage.log.term_at(index)
     }
 
-    #[cfg_attr(inline_hot_paths, inline(always))]
+    #[inline(always)]
     fn entry(&self, index: Index) -> Option<&Entry<C>> {
         self.storage.log.get(index)
     }
 
-    #[cfg_attr(inline_hot_paths, inline(always))]
+    #[inline(always)]
     fn entries_from(&self, index: Index) -> &[Entry<C>] {
         self.storage.log.run_from(index)
     }
@@ -342,7 +342,7 @@ impl<C: Value, S: Value> Protocol for Raft<C, S> {
         storage.write(write);
     }
 
-    #[cfg_attr(inline_hot_paths, inline(always))]
+    #[inline(always)]
     fn write_in_place(storage: &mut Storage<C, S>, write: &mut Write<C, S>) -> bool {
         let Write::Append { previous, entries } = write else { return false };
         storage.log.append_shared(*previous, entries);
@@ -420,7 +420,7 @@ impl<C: Value, S: Value> Raft<C, S> {
     }
 
     /// Persists `entries` after `previous`, and refreshes the membership if that changes it.
-    #[cfg_attr(inline_hot_paths, inline(always))]
+    #[inline(always)]
     fn persist_entries(
         &mut self,
         previous: Index,

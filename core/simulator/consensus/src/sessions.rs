@@ -52,7 +52,7 @@ struct Session<R> {
 }
 
 impl<R> Session<R> {
-    #[cfg_attr(inline_hot_paths, inline(always))]
+    #[inline(always)]
     fn record(&mut self, stamp: Stamp, reply: R, now: u64) {
         self.last_used = now;
         // The client cannot have the reply to this command yet, so its serial caps `unanswered`.

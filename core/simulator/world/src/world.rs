@@ -562,8 +562,8 @@ impl World {
         self.timeline.steps += 1;
         self.timeline.now = at;
         match timer {
-            Timer::Packet(slot) => self.on_packet_inline(slot, sink),
-            Timer::Deliver(slot) => self.on_message_due_inline(slot, sink),
+            Timer::Packet(slot) => self.on_packet(slot, sink),
+            Timer::Deliver(slot) => self.on_message_due(slot, sink),
             _ => unreachable!("only messages are in transit"),
         }
         true

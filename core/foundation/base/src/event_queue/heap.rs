@@ -44,7 +44,7 @@ impl<T: Copy> Heap<T> {
     }
 
     /// Removes and returns the earliest entry. Panics if the heap is empty.
-    #[cfg_attr(inline_hot_paths, inline(always))]
+    #[inline]
     pub fn remove_top(&mut self) -> Entry<T> {
         let last = self.0.pop().expect("the heap has a top");
         let Some(&top) = self.0.first() else { return last };
@@ -78,7 +78,7 @@ impl<T: Copy> Heap<T> {
         self.0[index] = entry;
     }
 
-    #[cfg_attr(inline_hot_paths, inline(always))]
+    #[inline]
     fn sift_down(&mut self, mut index: usize, entry: Entry<T>) {
         let heap = &mut self.0[..];
         loop {

@@ -54,12 +54,6 @@ impl<K: Copy + Ord, V> AscendingMap<K, V> {
         self.slots.last().map(|(key, _)| *key)
     }
 
-    /// Returns the entry with the greatest key.
-    #[inline]
-    pub fn last(&self) -> Option<(K, &V)> {
-        self.slots.last().and_then(entry)
-    }
-
     /// Returns the value of `key`.
     pub fn get(&self, key: K) -> Option<&V> {
         let (_, value) = &self.slots[self.index(key).ok()?];
@@ -75,23 +69,12 @@ impl<K: Copy + Ord, V> AscendingMap<K, V> {
 
     /// Returns a mutable reference to the value of `key` like [`Self::get_mut`], but faster if it
     /// is the smallest key.
-    #[cfg_attr(inline_hot_paths, inline(always))]
+    #[inline]
     pub fn get_mut_likely_first(&mut self, key: K) -> Option<&mut V> {
         if self.first_key() != Some(key) {
             return self.get_mut(key);
         }
         let (_, value) = self.slots.get_mut(0)?;
-        value.as_mut()
-    }
-
-    /// Returns a mutable reference to the value of `key` like [`Self::get_mut`], but faster if it
-    /// is the greatest key.
-    #[cfg_attr(inline_hot_paths, inline(always))]
-    pub fn get_mut_likely_last(&mut self, key: K) -> Option<&mut V> {
-        if !cfg!(inline_hot_paths) || self.last_key() != Some(key) {
-            return self.get_mut(key);
-        }
-        let (_, value) = self.slots.last_mut()?;
         value.as_mut()
     }
 
@@ -120,13 +103,13 @@ impl<K: Copy + Ord, V> AscendingMap<K, V> {
     }
 
     /// Inserts `value` under `key`.
-    #[cfg_attr(inline_hot_paths, inline(always))]
+    #[inline]
     pub fn insert(&mut self, key: K, value: V) {
         self.insert_with(key, || value);
     }
 
     /// Inserts the result of `value` under `key`. A large value is then built in place.
-    #[cfg_attr(inline_hot_paths, inline(always))]
+    #[inline]
     pub fn insert_with(&mut self, key: K, value: impl FnOnce() -> V) {
         self.len += 1;
         match self.slots.last() {
@@ -199,7 +182,7 @@ impl<K: Copy + Ord, V> AscendingMap<K, V> {
     }
 
     /// Returns `Ok` with the slot index of `key`, or `Err` with its insertion point.
-    #[cfg_attr(inline_hot_paths, inline(always))]
+    #[inline]
     fn index(&self, key: K) -> Result<usize, usize> {
         match &self.slots[..] {
             [(first, _), ..] if *first == key => Ok(0),
@@ -285,8 +268,6 @@ mod tests {
                 map.iter_from(other).eq(reference.range(other..).map(|(key, value)| (*key, value)))
             );
             assert_eq!(map.get_mut_likely_first(other), reference.get_mut(&other));
-            assert_eq!(map.get_mut_likely_last(key), reference.get_mut(&key));
-            assert_eq!(map.last(), reference.last_key_value().map(|(key, value)| (*key, value)));
             assert_eq!(map.len(), reference.len());
             assert_eq!(map.last_key(), reference.keys().next_back().copied());
             assert_eq!(map.first_key(), reference.keys().next().copied());

@@ -62,13 +62,13 @@ impl<T> SliceQueue<T> {
     }
 
     /// Appends `item` at the back.
-    #[cfg_attr(inline_hot_paths, inline(always))]
+    #[inline]
     pub fn push(&mut self, item: T) {
         self.push_with(|| item);
     }
 
     /// Appends the result of `item`, which is built in place.
-    #[cfg_attr(inline_hot_paths, inline(always))]
+    #[inline]
     pub fn push_with(&mut self, item: impl FnOnce() -> T) {
         // After the loop the compiler knows that there is spare capacity, and drops the check in
         // `push`.
@@ -80,7 +80,7 @@ impl<T> SliceQueue<T> {
 
     /// Inserts `item` before the items at the back that satisfy `is_later`, if that is cheap: the
     /// vector is not full, and they are none, or few in a long vector. Returns whether it did.
-    #[cfg_attr(inline_hot_paths, inline(always))]
+    #[inline]
     pub fn try_insert_near_back(&mut self, item: T, is_later: impl Fn(&T) -> bool) -> bool
     where
         T: Copy,

@@ -7,7 +7,7 @@ use switchyard_base::ids::ReplicaId;
 
 impl<C: Value, S: Value> Raft<C, S> {
     /// Accepts `from` as the leader of the current term.
-    #[cfg_attr(inline_hot_paths, inline(always))]
+    #[inline(always)]
     pub(super) fn follow(&mut self, from: ReplicaId, out: &mut RaftOutbox<C, S>) {
         if self.role != Role::Follower || self.leader != Some(from) {
             self.become_follower(
@@ -90,12 +90,6 @@ impl<C: Value, S: Value> Raft<C, S> {
         if !self.params.fast_backtracking {
             return None;
         }
-        // Usually the append has merely overtaken an earlier one, which needs no search.
-        let last = self.last_entry();
-        if cfg!(inline_hot_paths) && last.index <= previous.index && last.term <= previous.term {
-            return Some((last.index, last.term));
-        }
-
         let index = self.storage.log.conflict_by_term(previous.index, previous.term);
         let term = self.storage.log.term_at(index)?;
         Some((index, term))

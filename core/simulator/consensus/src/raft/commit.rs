@@ -51,7 +51,7 @@ impl<C: Value, S: Value> Raft<C, S> {
 
     /// Commits up to `index`, which a quorum has replicated, unless that entry is from an earlier
     /// term.
-    #[cfg_attr(inline_hot_paths, inline(always))]
+    #[inline(always)]
     fn commit_reached(&mut self, index: Index, out: &mut RaftOutbox<C, S>) {
         if index <= self.commit_index {
             return;
@@ -78,7 +78,7 @@ impl<C: Value, S: Value> Raft<C, S> {
     }
 
     /// Commits and applies the entries up to `index`.
-    #[cfg_attr(inline_hot_paths, inline(always))]
+    #[inline(always)]
     fn commit(&mut self, index: Index, out: &mut RaftOutbox<C, S>) {
         let previous_commit = std::mem::replace(&mut self.commit_index, index);
         self.apply(index.min(self.storage.log.last_index()), out);
@@ -99,7 +99,7 @@ impl<C: Value, S: Value> Raft<C, S> {
 
     /// Applies the committed entries up to `last`, one contiguously stored slice of the log at a
     /// time.
-    #[cfg_attr(inline_hot_paths, inline(always))]
+    #[inline(always)]
     fn apply(&mut self, last: Index, out: &mut RaftOutbox<C, S>) {
         // Do not collect the entries for an outbox that would discard them.
         if !out.keeps_all_effects() {

@@ -23,7 +23,7 @@ impl<C: Value, S: Value> Raft<C, S> {
         self.membership.is_voter(self.id) || was_voter()
     }
 
-    #[cfg_attr(inline_hot_paths, inline(always))]
+    #[inline(always)]
     pub(super) fn set_election_timer(&self, out: &mut RaftOutbox<C, S>) {
         if self.may_campaign() {
             out.set_timer(
@@ -36,7 +36,7 @@ impl<C: Value, S: Value> Raft<C, S> {
 
     /// Restarts the election timer and the stickiness timer (during which candidates are refused)
     /// after hearing from the current leader.
-    #[cfg_attr(inline_hot_paths, inline(always))]
+    #[inline(always)]
     pub(super) fn on_leader_heard(&mut self, out: &mut RaftOutbox<C, S>) {
         // Skip the work if the outbox keeps only messages and responses.
         if out.keeps_all_effects() {

@@ -158,7 +158,7 @@ impl<C: Value, S: Value> Raft<C, S> {
     }
 
     /// Appends entries of the current term and replicates them.
-    #[cfg_attr(inline_hot_paths, inline(always))]
+    #[inline(always)]
     pub(super) fn append_as_leader(&mut self, entries: Entries<C>, out: &mut RaftOutbox<C, S>) {
         let previous = self.last_entry();
         self.persist_entries(previous.index, entries.clone(), out);
@@ -180,7 +180,7 @@ impl<C: Value, S: Value> Raft<C, S> {
 
     /// Broadcasts the `entries` just appended after `previous`, if every peer needs exactly these
     /// and flow control allows it. Otherwise sends nothing and returns `false`.
-    #[cfg_attr(inline_hot_paths, inline(always))]
+    #[inline(always)]
     fn try_broadcast_entries(
         &mut self,
         previous: LastEntry,
@@ -255,7 +255,7 @@ impl<C: Value, S: Value> Raft<C, S> {
         }
     }
 
-    #[cfg_attr(inline_hot_paths, inline(always))]
+    #[inline(always)]
     fn send_append(
         &self,
         peer_index: usize,

@@ -112,7 +112,7 @@ impl<P: Protocol> CheckedReplica for P {
         Some((entry.term, digest(&entry.payload)))
     }
 
-    #[cfg_attr(inline_hot_paths, inline(always))]
+    #[inline(always)]
     fn entry_digests(&self, first: Index, last: Index) -> impl Iterator<Item = (Term, u64)> {
         let entries = self.entries_from(first);
         let count = (entries.len() as u64).min(last.0 - first.0 + 1);
@@ -157,7 +157,7 @@ impl LogChecker {
     ///
     /// # Errors
     /// Returns an error if the step violated an invariant.
-    #[cfg_attr(inline_hot_paths, inline(always))]
+    #[inline(always)]
     pub fn check_replica<P: CheckedReplica>(
         &mut self,
         id: ReplicaId,
@@ -309,7 +309,7 @@ impl LogChecker {
 
     /// Records the entries after `from` and compares those seen before. Returns the index of a
     /// mismatch as the error.
-    #[cfg_attr(inline_hot_paths, inline(always))]
+    #[inline(always)]
     fn check_log_matching(
         &mut self,
         replica: &impl CheckedReplica,
@@ -386,7 +386,7 @@ impl LogChecker {
 
     /// Records the entries that `replica` committed after index `before`, and compares those that
     /// others committed too.
-    #[cfg_attr(inline_hot_paths, inline(always))]
+    #[inline(always)]
     fn check_commits(
         &mut self,
         replica: &impl CheckedReplica,

@@ -2,10 +2,6 @@
 
 use super::{DecisionCandidate, Event, Fingerprint};
 
-/// Whether hot paths are inlined. They are not in the web pages, where code size matters more than
-/// speed.
-const INLINE_HOT_PATHS: bool = cfg!(inline_hot_paths);
-
 /// A consumer of simulation events.
 pub trait Sink {
     /// Whether the sink uses events. If not, the simulation does not even construct them.
@@ -79,11 +75,7 @@ impl<'a> AnySink<'a> {
     }
 
     pub(super) fn hashing(fingerprint: &'a mut Fingerprint) -> Self {
-        if INLINE_HOT_PATHS {
-            Self { is_enabled: true, target: Target::Fingerprint(fingerprint) }
-        } else {
-            Self::new(fingerprint)
-        }
+        Self { is_enabled: true, target: Target::Fingerprint(fingerprint) }
     }
 
     #[inline]
@@ -96,11 +88,11 @@ impl<'a> AnySink<'a> {
     }
 
     /// Returns the fingerprint, if it is the only consumer of events.
-    #[cfg_attr(inline_hot_paths, inline(always))]
+    #[inline(always)]
     pub fn fingerprint(&mut self) -> Option<&mut Fingerprint> {
         match &mut self.target {
-            Target::Fingerprint(fingerprint) if INLINE_HOT_PATHS => Some(fingerprint),
-            _ => None,
+            Target::Fingerprint(fingerprint) => Some(fingerprint),
+            Target::Other(_) => None,
         }
     }
 }

@@ -1,14 +1,12 @@
 //! The timeline: the clock, the timers that are still to fire, and the emission of events.
 
-use crate::world::control::host::Process;
 use crate::world::decisions::Decisions;
 use crate::world::timer::Timer;
-use std::any::Any;
 use std::hint::cold_path;
 use switchyard_base::clock::{Duration, Time};
 use switchyard_base::event_queue::{EventQueue, EventRank, TimerId};
 use switchyard_base::ids::Seq;
-use switchyard_consensus::IntoAny;
+use switchyard_consensus::AnyNote;
 use switchyard_trace::trace::{AnySink, Event, EventKind, Fingerprint, ResilienceEvent, Site};
 
 /// The clock of a run with its event queue. The timeline also numbers each event and hands it to
@@ -100,27 +98,23 @@ impl Timeline {
     /// Emits `note`, a consensus protocol's reason for a decision, with the fast path of
     /// [`Self::emit_frequent`]. Protocols produce notes only if the sink is on.
     #[cfg_attr(inline_hot_paths, inline(always))]
-    pub fn emit_note<P: IntoAny<Any = Process>>(
+    pub fn emit_note(
         &mut self,
         sink: &mut AnySink<'_>,
         site: Site,
         cause: Option<Seq>,
-        note: &P::Note,
+        note: &AnyNote,
     ) -> Seq {
         let Some(fingerprint) = sink.fingerprint() else {
             cold_path();
-            return self.emit_to_sink(sink, site, cause, P::any_note(*note).into());
+            return self.emit_to_sink(sink, site, cause, (*note).into());
         };
         self.hash_event(
             fingerprint,
             site,
             cause,
             #[inline(always)]
-            |hash| match (note as &dyn Any).downcast_ref() {
-                // Wrapping a note copies it, so Raft's are hashed where they are.
-                Some(reason) => hash.hash_raft_note(reason),
-                None => hash.hash_note(&P::any_note(*note)),
-            },
+            |hash| hash.hash_note(note),
         )
     }
 

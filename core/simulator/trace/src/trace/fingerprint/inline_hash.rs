@@ -4,8 +4,8 @@
 //!
 //! The kind is a compile-time constant there, so only the hashing remains: no event is built,
 //! matched or dropped. These functions duplicate `derive(Hash)`, which cannot be forced inline.
-//! [`Fingerprint::add_event`] is the reference implementation. The golden fingerprint test keeps
-//! both in agreement: it uses these functions natively, and `add_event` in wasm.
+//! [`Fingerprint::add_event`] is the reference implementation, and a test in `tests/hosts` compares
+//! the two on every built-in scenario.
 
 use super::Fingerprint;
 use crate::trace::{CandidateId, DecisionCandidate, EventKind, MessageKind, ResilienceEvent, Site};
@@ -14,7 +14,7 @@ use std::hint::cold_path;
 use std::mem::discriminant;
 use switchyard_base::clock::Time;
 use switchyard_base::ids::Seq;
-use switchyard_consensus::{AnyNote, raft};
+use switchyard_consensus::AnyNote;
 
 /// The discriminants of [`EventKind::Consensus`], [`EventKind::Protocol`] and
 /// [`EventKind::Resilience`]. Released fingerprints depend on them.
@@ -31,7 +31,7 @@ macro_rules! fold {
 impl Fingerprint {
     /// Hashes the fields of an event that precede its kind. `site` is the participant at which it
     /// occurred.
-    #[cfg_attr(inline_hot_paths, inline(always))]
+    #[inline(always)]
     pub fn hash_header(&mut self, seq: Seq, at: Time, site: Site, cause: Option<Seq>) {
         fold!(self: seq, at);
         self.hash_site(site);
@@ -39,7 +39,7 @@ impl Fingerprint {
     }
 
     /// Hashes an event's kind. The kinds that occur for every task or message are inlined.
-    #[cfg_attr(inline_hot_paths, inline(always))]
+    #[inline(always)]
     pub fn hash_kind(&mut self, kind: EventKind) {
         let tag = discriminant(&kind);
         match kind {
@@ -80,7 +80,7 @@ impl Fingerprint {
     }
 
     /// Hashes the event kind for `event` without boxing it.
-    #[cfg_attr(inline_hot_paths, inline(always))]
+    #[inline(always)]
     pub fn hash_resilience_event(&mut self, event: ResilienceEvent) {
         let tag = discriminant(&event);
         fold!(self: RESILIENCE);
@@ -97,28 +97,22 @@ impl Fingerprint {
 
     /// Hashes the event kind for `note`, the reason for a consensus protocol's decision, without
     /// boxing the note.
-    #[cfg_attr(inline_hot_paths, inline(always))]
+    #[inline(always)]
     pub fn hash_note(&mut self, note: &AnyNote) {
         match note {
-            AnyNote::Raft(reason) => self.hash_raft_note(reason),
+            AnyNote::Raft(reason) => fold!(self: CONSENSUS, reason),
             other => fold!(self: PROTOCOL, other),
         }
     }
 
-    /// Hashes the event kind for a note of Raft, like [`Self::hash_note`].
-    #[cfg_attr(inline_hot_paths, inline(always))]
-    pub fn hash_raft_note(&mut self, reason: &raft::Why) {
-        fold!(self: CONSENSUS, reason);
-    }
-
-    #[cfg_attr(inline_hot_paths, inline(always))]
+    #[inline(always)]
     pub fn hash_candidates(&mut self, candidates: &[DecisionCandidate]) {
         if !candidates.is_empty() {
             *self = self.with_each(candidates);
         }
     }
 
-    #[cfg_attr(inline_hot_paths, inline(always))]
+    #[inline(always)]
     fn hash_site(&mut self, site: Site) {
         let tag = discriminant(&site);
         match site {
@@ -129,7 +123,7 @@ impl Fingerprint {
         }
     }
 
-    #[cfg_attr(inline_hot_paths, inline(always))]
+    #[inline(always)]
     fn hash_message_kind(&mut self, message_kind: MessageKind) {
         match message_kind {
             MessageKind::Protocol(_) | MessageKind::Resilience(_) | MessageKind::Repair(_) => {

@@ -360,7 +360,7 @@ impl World {
         let Some(plane) = &mut self.control_plane.replicated else { return };
         let gateway = &mut plane.gateway;
         let leader = gateway.leader;
-        let Some(request) = gateway.requests.get_mut_likely_last(key) else { return };
+        let Some(request) = gateway.requests.get_mut(key) else { return };
         self.timeline.event_queue.cancel(std::mem::replace(&mut request.timer, TimerId::NONE));
         let mut stamp = request.stamp;
         if let Some(session) = gateway.sessions.iter().find(|session| session.id == stamp.session) {

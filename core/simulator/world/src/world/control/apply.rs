@@ -14,7 +14,6 @@ use crate::world::control::propose::ProposalContext;
 use crate::world::decisions::Decisions;
 use crate::world::faults::inject::FIRST_READ_ID;
 use crate::world::{Timer, World};
-use std::borrow::Borrow;
 use std::sync::Arc;
 use switchyard_base::clock::Duration;
 use switchyard_base::event_queue::EventRank;
@@ -50,14 +49,6 @@ impl Replica {
             stamp: draft.reason.context.stamp,
             command: draft.command,
         };
-        // Most batches have one draft, which is found without a search.
-        if cfg!(inline_request_paths)
-            && self.next_unproposed + 1 == self.next_draft
-            && let Some((id, draft)) = self.drafts.last()
-            && id.0 == self.next_unproposed
-        {
-            return (Request::Propose(proposal((id, draft))), draft.reason.context.cause);
-        }
 
         let mut drafts = self.drafts.iter_from(RequestId(self.next_unproposed));
         let first = drafts.next();
@@ -101,23 +92,8 @@ impl World {
                     self.control_plane.skip_entry(index)
                 }
                 Payload::Command { ref command, stamp } => {
-                    let commit = &Commit { control, index, term: entry.term, stamp, cause };
-                    match *command {
-                        _ if !cfg!(inline_request_paths) => {
-                            self.apply_command(commit, || command, sink)
-                        }
-                        Command::Submit { task, work } => {
-                            self.apply_command(commit, move || Command::Submit { task, work }, sink)
-                        }
-                        Command::Assign { task, node } => {
-                            self.apply_command(commit, move || Command::Assign { task, node }, sink)
-                        }
-                        Command::Finish { task, node, attempt } => {
-                            let finish = move || Command::Finish { task, node, attempt };
-                            self.apply_command(commit, finish, sink)
-                        }
-                        _ => self.apply_command(commit, || command, sink),
-                    }
+                    let commit = Commit { control, index, term: entry.term, stamp, cause };
+                    self.apply_command(&commit, command, sink);
                 }
                 Payload::Noop => self.control_plane.skip_entry(index),
                 Payload::Membership(_) => {
@@ -132,23 +108,14 @@ impl World {
         }
     }
 
-    /// Applies the result of `command` to a node's ledger.
-    ///
-    /// Each closure gets its own copy of this function. Every stage calls the closure anew, so that
-    /// the compiler knows the kind of command and leaves out the other arms of each `match`.
-    #[cfg_attr(inline_request_paths, inline(never))]
-    fn apply_command<C: Borrow<Command>>(
-        &mut self,
-        commit: &Commit,
-        command: impl Fn() -> C,
-        sink: &mut AnySink<'_>,
-    ) {
+    /// Applies `command` to a node's ledger.
+    fn apply_command(&mut self, commit: &Commit, command: &Command, sink: &mut AnySink<'_>) {
         let Commit { control, index, stamp, .. } = *commit;
         let node = &mut self.control_plane.nodes[control.index()];
-        let outcome = node.ledger.apply_logged(stamp, index, command().borrow());
+        let outcome = node.ledger.apply_logged(stamp, index, command);
 
         let is_serving = node.serving;
-        if let Command::Submit { task, .. } = *command().borrow()
+        if let Command::Submit { task, .. } = *command
             && self.setup.has_calls
         {
             self.control_plane.forget_calls(control, index, task, &self.tasks);
@@ -161,10 +128,10 @@ impl World {
     /// Acts on a command that a node has applied, if the node is the first to apply it or is the
     /// serving leader.
     #[cfg_attr(inline_hot_paths, inline(always))]
-    fn on_applied<C: Borrow<Command>>(
+    fn on_applied(
         &mut self,
         commit: &Commit,
-        command: impl Fn() -> C,
+        command: &Command,
         outcome: Outcome,
         sink: &mut AnySink<'_>,
     ) {
@@ -179,8 +146,7 @@ impl World {
                     probe.costs.commands += 1;
                 }
                 let nodes = &self.control_plane.nodes;
-                outcome =
-                    plane.latest_ledger.record(nodes, (index, stamp), command().borrow(), outcome);
+                outcome = plane.latest_ledger.record(nodes, (index, stamp), command, outcome);
             }
 
             // The context is completed in its box, because a local copy would be taken apart.
@@ -195,27 +161,23 @@ impl World {
                     self.timeline.decisions.placement = reason.decision.take();
                 }
             }
-            cause = self
-                .report_command(control, command().borrow(), outcome, reason.context, sink)
-                .or(cause);
+            cause = self.report_command(control, command, outcome, reason.context, sink).or(cause);
         }
 
         if serving {
-            if let Command::Write { .. } = command().borrow() {
+            if let Command::Write { .. } = command {
                 self.control_plane.record_write_answered((index, term));
             }
             let context = reason.as_ref().map(|reason| reason.context).unwrap_or_default();
-            self.act_on_command(control, command().borrow(), outcome, context, cause, sink);
-            if let (Command::Assign { task, node }, Outcome::Ignored) =
-                (*command().borrow(), outcome)
-            {
+            self.act_on_command(control, command, outcome, context, cause, sink);
+            if let (Command::Assign { task, node }, Outcome::Ignored) = (*command, outcome) {
                 self.undo_assignment(control, task, node, cause, sink);
             }
 
             match outcome {
                 Outcome::Expired => self.send_session_expired(control, stamp.session, cause, sink),
                 Outcome::Busy => {}
-                _ => self.acknowledge_inline(control, command().borrow(), cause, sink),
+                _ => self.acknowledge(control, command, cause, sink),
             }
         }
         if let Some(reason) = reason {
@@ -393,21 +355,7 @@ impl ControlPlane {
     }
 
     /// Queues `command` as a draft, which is proposed after all other events of this instant.
-    #[cfg_attr(inline_request_paths, inline(never))]
     pub fn queue_proposal(
-        &mut self,
-        control: ReplicaId,
-        command: Command,
-        context: ProposalContext,
-        decisions: &mut Decisions,
-    ) {
-        self.queue_proposal_inline(control, command, context, decisions);
-    }
-
-    /// Does the work of [`Self::queue_proposal`], inlined for the commands that every task has.
-    #[cfg_attr(inline_request_paths, inline(always))]
-    #[cfg_attr(not(inline_request_paths), inline(never))]
-    pub fn queue_proposal_inline(
         &mut self,
         control: ReplicaId,
         command: Command,
@@ -436,7 +384,6 @@ impl ControlPlane {
 
     /// Files the reason for the draft `id` under the `position` that it has got in the log.
     #[cfg_attr(inline_request_paths, inline(always))]
-    #[cfg_attr(not(inline_request_paths), inline(never))]
     pub fn on_proposed(&mut self, control: ReplicaId, id: RequestId, position: (Index, Term)) {
         if let Some(plane) = &mut self.replicated
             && let Some(replica) = &mut self.nodes[control.index()].replica

@@ -100,7 +100,6 @@ impl World {
 
     /// Lets the replica of `control` handle a request.
     #[cfg_attr(inline_request_paths, inline(always))]
-    #[cfg_attr(not(inline_request_paths), inline)]
     pub(in crate::world) fn step_on_request(
         &mut self,
         control: ReplicaId,
@@ -116,7 +115,6 @@ impl World {
 
     /// Performs the effects that a handler has left, and checks the invariants.
     #[cfg_attr(inline_request_paths, inline(always))]
-    #[cfg_attr(not(inline_request_paths), inline(never))]
     fn finish_step<P: Member + LedgerProtocol>(
         &mut self,
         control: ReplicaId,
@@ -157,7 +155,6 @@ impl World {
     /// The others wait until all earlier writes are durable, except for messages and refusals that
     /// need not wait for the disk. `led_term` is the term that the replica now leads, if any.
     #[cfg_attr(inline_request_paths, inline(always))]
-    #[cfg_attr(not(inline_request_paths), inline)]
     pub(super) fn process_outbox<P: LedgerProtocol>(
         &mut self,
         control: ReplicaId,
@@ -166,7 +163,7 @@ impl World {
         mut cause: Option<Seq>,
         sink: &mut AnySink<'_>,
     ) {
-        if out.may_have_immediate_effects() {
+        if out.kinds().has_immediate {
             cause = self.perform_immediate_effects(control, out, cause, sink);
         }
 
@@ -204,7 +201,6 @@ impl World {
     /// Emits the notes in `out`, and sets and cancels its timers. Returns the trace event that
     /// causes the other effects.
     #[cfg_attr(inline_request_paths, inline(always))]
-    #[cfg_attr(not(inline_request_paths), inline)]
     fn perform_immediate_effects<P: LedgerProtocol>(
         &mut self,
         control: ReplicaId,
@@ -221,8 +217,12 @@ impl World {
                 // Skip a note that adds nothing to the messages around it.
                 Effect::Note(ref note) if !note.is_news() => {}
                 Effect::Note(ref note) => {
-                    let event =
-                        self.timeline.emit_note::<P>(sink, Site::Control(control), cause, note);
+                    let event = self.timeline.emit_note(
+                        sink,
+                        Site::Control(control),
+                        cause,
+                        &P::any_note(*note),
+                    );
                     let causes_later_effects = note.leads_on();
                     if causes_later_effects {
                         cause = Some(event);
@@ -276,7 +276,6 @@ impl World {
     /// Handles the responses in `out`. Must run before [`World::execute_effects`], so that a
     /// proposal's log position is known before its entry is applied.
     #[cfg_attr(inline_request_paths, inline(always))]
-    #[cfg_attr(not(inline_request_paths), inline)]
     fn handle_responses<P: Protocol>(
         &mut self,
         control: ReplicaId,
@@ -335,7 +334,6 @@ impl World {
     /// Drains `out` and performs its effects, except notes, timers and responses, which were
     /// handled earlier.
     #[cfg_attr(inline_request_paths, inline(always))]
-    #[cfg_attr(not(inline_request_paths), inline)]
     fn execute_effects<P: LedgerProtocol>(
         &mut self,
         control: ReplicaId,
@@ -377,9 +375,7 @@ impl World {
         }
     }
 
-    /// Performs an [`Effect::Send`], and takes its message. Inlined, it would make every step
-    /// prepare for it, and leave too few registers for either.
-    #[cfg_attr(inline_request_paths, inline(never))]
+    /// Performs an [`Effect::Send`], and takes its message.
     fn send_message<P: LedgerProtocol>(
         &mut self,
         route: [ReplicaId; 2],

@@ -186,7 +186,6 @@ impl World {
     }
 
     /// Notifies the proposer that its command is recorded.
-    #[cfg_attr(inline_request_paths, inline(never))]
     pub(in crate::world) fn acknowledge(
         &mut self,
         control: ReplicaId,
@@ -194,26 +193,10 @@ impl World {
         cause: Option<Seq>,
         sink: &mut AnySink<'_>,
     ) {
-        self.acknowledge_inline(control, command, cause, sink);
-    }
-
-    /// Does the work of [`Self::acknowledge`], inlined for callers that know the command.
-    #[cfg_attr(inline_request_paths, inline(always))]
-    pub(super) fn acknowledge_inline(
-        &mut self,
-        control: ReplicaId,
-        command: &Command,
-        cause: Option<Seq>,
-        sink: &mut AnySink<'_>,
-    ) {
-        // The answers that every task has are sent in their own arms, where their kind is constant.
         let from = Site::Control(control);
         let (to, body) = match *command {
-            Command::Submit { task, work } => {
-                let body = MessageBody::Recorded { command: Command::Submit { task, work } };
-                return self.send(from, Site::Gateway, body, cause, sink);
-            }
-            Command::SetPolicy { .. }
+            Command::Submit { .. }
+            | Command::SetPolicy { .. }
             | Command::RemoveNode { .. }
             | Command::Write { .. }
             | Command::Register { .. } => {
@@ -225,8 +208,7 @@ impl World {
                 if self.control_plane.nodes[control.index()].ledger.is_done(task) {
                     self.send(from, Site::Gateway, MessageBody::Reply { task }, cause, sink);
                 }
-                let body = MessageBody::Ack { task, attempt };
-                return self.send(from, Site::Worker(node), body, cause, sink);
+                (Site::Worker(node), MessageBody::Ack { task, attempt })
             }
             Command::Return { task, node, attempt, .. } => {
                 (Site::Worker(node), MessageBody::Ack { task, attempt })
@@ -240,7 +222,7 @@ impl World {
                 | ContainerCommand::Update { .. }
                 | ContainerCommand::Cordon { .. }
                 // Stops all containers, or starts the services again.
-| ContainerCommand::Power { .. },
+                | ContainerCommand::Power { .. },
             ) => (Site::Gateway, MessageBody::Recorded { command: *command }),
             _ => return,
         };
@@ -354,7 +336,7 @@ impl World {
             }
             Admission::Fresh => {
                 if !self.control_plane.should_drop_duplicate(control, &command, &mut self.tasks) {
-                    self.control_plane.queue_proposal_inline(
+                    self.control_plane.queue_proposal(
                         control,
                         command,
                         ProposalContext { stamp, ..ProposalContext::caused_by(cause) },
@@ -425,7 +407,7 @@ impl World {
         }
         if !self.control_plane.should_drop_duplicate(control, &command, &mut self.tasks) {
             let decisions = &mut self.timeline.decisions;
-            self.control_plane.queue_proposal_inline(control, command, context, decisions);
+            self.control_plane.queue_proposal(control, command, context, decisions);
         }
     }
 }

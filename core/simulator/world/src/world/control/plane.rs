@@ -58,7 +58,6 @@ impl ControlPlane {
 
     /// Returns the ledger that views show: the only one, or the most up-to-date one.
     #[cfg_attr(inline_request_paths, inline(always))]
-    #[cfg_attr(not(inline_request_paths), inline)]
     pub fn ledger(&self) -> &Ledger {
         match &self.replicated {
             Some(plane) => plane.latest_ledger.get(&self.nodes),
@@ -68,7 +67,6 @@ impl ControlPlane {
 
     /// Returns the ledger of [`Self::ledger`] for a change.
     #[cfg_attr(inline_request_paths, inline(always))]
-    #[cfg_attr(not(inline_request_paths), inline)]
     pub fn ledger_mut(&mut self) -> &mut Ledger {
         match &mut self.replicated {
             Some(plane) => plane.latest_ledger.get_mut(&mut self.nodes),

@@ -160,16 +160,8 @@ impl World {
     }
 
     /// Delivers or drops the packet in `slot` at its arrival time.
-    #[cfg_attr(inline_request_paths, inline(never))]
     pub(in crate::world) fn on_packet(&mut self, slot: u32, sink: &mut AnySink<'_>) {
-        self.on_packet_inline(slot, sink);
-    }
-
-    /// Does the work of [`Self::on_packet`], inlined for the main event loop.
-    #[cfg_attr(inline_request_paths, inline(always))]
-    #[cfg_attr(not(inline_request_paths), inline(never))]
-    pub(in crate::world) fn on_packet_inline(&mut self, slot: u32, sink: &mut AnySink<'_>) {
-        if !cfg!(inline_hot_paths) || self.try_plain_delivery(slot, sink).is_none() {
+        if self.try_plain_delivery(slot, sink).is_none() {
             cold_path();
             self.on_any_packet(slot, sink);
         }
@@ -205,7 +197,6 @@ impl World {
         Some(())
     }
 
-    #[cfg_attr(inline_request_paths, inline(never))]
     fn on_any_packet(&mut self, slot: u32, sink: &mut AnySink<'_>) {
         let Some(Packet {
             from,
@@ -390,7 +381,6 @@ impl Network {
 
 impl Timeline {
     #[cfg_attr(inline_request_paths, inline(always))]
-    #[cfg_attr(not(inline_request_paths), inline(never))]
     fn emit_packet_sent(
         &mut self,
         [from, to]: [ReplicaId; 2],
@@ -409,7 +399,6 @@ impl ControlPlane {
     /// returns `None` if the link is not plain. A link exists only if its receiver does, and a run
     /// with a probe has no plain links.
     #[cfg_attr(inline_request_paths, inline(always))]
-    #[cfg_attr(not(inline_request_paths), inline(never))]
     fn depart_on_plain_link(
         &mut self,
         from: ReplicaId,
@@ -421,7 +410,7 @@ impl ControlPlane {
         let key = LinkKey::new(Site::Control(from), Site::Control(to));
         let PlainLink { index, link, latency, .. } = network.plain_link(key)?;
 
-        let mut due = timeline.now + latency.sample_latency(&mut packets.rng);
+        let mut due = timeline.now + latency.sample(&mut packets.rng);
         if packets.is_ordered {
             due = due.max(link.due);
             link.due = due;

@@ -71,7 +71,6 @@ impl World {
     /// Puts a message on its link. Where this is inlined, the body is built in its slot, and most
     /// of the event is hashed from constants.
     #[cfg_attr(inline_request_paths, inline(always))]
-    #[cfg_attr(not(inline_request_paths), inline(never))]
     pub(in crate::world) fn send_over_link(
         &mut self,
         from: Site,
@@ -106,35 +105,14 @@ impl World {
     }
 
     /// Delivers or drops the message in `slot` at its arrival time.
-    #[cfg_attr(inline_request_paths, inline(never))]
     pub(in crate::world) fn on_message_due(&mut self, slot: u32, sink: &mut AnySink<'_>) {
-        self.on_message_due_inline(slot, sink);
-    }
-
-    /// Does the work of [`Self::on_message_due`], inlined for the main event loop.
-    #[cfg_attr(inline_request_paths, inline(always))]
-    #[cfg_attr(not(inline_request_paths), inline(never))]
-    pub(in crate::world) fn on_message_due_inline(&mut self, slot: u32, sink: &mut AnySink<'_>) {
-        let Some((flight, _)) = self.network.message_and_link(slot) else { return };
-        // Each arm gets its own copy of the delivery, which need not match the receiver again.
-        match flight.envelope.to {
-            to if !cfg!(inline_request_paths) => self.arrive(slot, to, sink),
-            Site::Client(class) => self.arrive(slot, Site::Client(class), sink),
-            Site::Gateway => self.arrive(slot, Site::Gateway, sink),
-            Site::Control(control) => self.arrive(slot, Site::Control(control), sink),
-            Site::Worker(node) => self.arrive(slot, Site::Worker(node), sink),
-        }
-    }
-
-    /// Does the work of [`Self::on_message_due`] for a message whose receiver is `to`.
-    #[cfg_attr(inline_request_paths, inline(always))]
-    fn arrive(&mut self, slot: u32, to: Site, sink: &mut AnySink<'_>) {
         let sites = Sites {
             control_plane: &self.control_plane,
             workers: &self.workers,
             setup: &self.setup,
         };
         let Some((mut flight, mut link)) = self.network.message_and_link(slot) else { return };
+        let to = flight.envelope.to;
         // A cut link is dead, too.
         let is_unobstructed = flight.drop_reason.is_none()
             && flight.drops_before_delivery == 0
@@ -157,7 +135,7 @@ impl World {
         let message = sent_seq.unwrap_or_default();
         let event = EventKind::MessageDelivered { message, what: flight.kind };
         let cause = self.timeline.emit_frequent(sink, to, sent_seq, event);
-        let envelope = Envelope { to, cause, ..flight.envelope };
+        let envelope = Envelope { cause, ..flight.envelope };
         self.network.free_slot(slot);
 
         if self.control_plane.is_replicated() {
@@ -433,7 +411,7 @@ impl Network {
         timeline: &mut Timeline,
     ) -> Option<&mut InFlight> {
         let PlainLink { index, link, latency, rng, in_flight } = self.plain_link(key)?;
-        let transit = latency.sample_latency(rng);
+        let transit = latency.sample(rng);
         let due = (timeline.now + transit).max(link.due);
         link.due = due;
         link.in_flight_count += 1;

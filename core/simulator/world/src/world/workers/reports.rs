@@ -171,7 +171,6 @@ impl World {
     }
 
     #[cfg_attr(inline_request_paths, inline(always))]
-    #[cfg_attr(not(inline_request_paths), inline(never))]
     fn report_replicated(
         &mut self,
         node: NodeId,
