@@ -98,7 +98,7 @@ const SWEEP: HelpPage = HelpPage {
         "sweep plan.yaml --no-expect --chart plan.svg",
         "sweep plan.yaml --part 3/40",
         "sweep plan.yaml --on slurm --parts 40",
-        "sweep plan.yaml --on kubernetes --image switchyard --volume data",
+        "sweep plan.yaml --on kubernetes --image my.lan/sim:1 --volume data",
     ],
     exit_codes: &[(1, "invalid input, or an expectation was unmet in a trial")],
 };
