@@ -5,7 +5,8 @@ on:
   pull_request:
 concurrency:
   group: ci-${{ github.ref }}
-  cancel-in-progress: true
+  # A cancelled run saves no cache and publishes nothing, so a run on main always finishes. Only the newest push waits for it.
+  cancel-in-progress: ${{ github.event_name == 'pull_request' }}
 permissions:
   contents: read
 jobs:
@@ -49,3 +50,29 @@ jobs:
           name: what-the-browser-showed
           path: ~/.cache/switchyard/source/target/e2e
           if-no-files-found: ignore
+  wasm:
+    # This job runs the tests of the whole core in wasm. The runner's image has Chrome and its driver.
+    runs-on: ubuntu-latest
+    timeout-minutes: 180
+    env:
+      CARGO_INCREMENTAL: 0
+    steps:
+      - uses: actions/checkout@v7
+      - uses: actions/cache@v6
+        with:
+          path: |
+            ~/.cargo/registry
+            ~/.cargo/git
+            ~/.cargo/switchyard-tools
+            target
+          key: wasm-${{ runner.os }}-${{ hashFiles('rust-toolchain.toml', 'Cargo.lock', 'tests/xtask/src/tools.rs') }}
+      - run: cargo xtask test --all --only wasm
+  pages:
+    # The site is published from here because a workflow that `workflow_run` starts may not save a cache.
+    if: github.ref == 'refs/heads/main'
+    needs: [test, wasm]
+    permissions:
+      contents: read
+      pages: write
+      id-token: write
+    uses: ./.github/workflows/pages.yml

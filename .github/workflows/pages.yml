@@ -2,23 +2,16 @@
 # Source has to be "GitHub Actions". Without it the job ends with "Not Found".
 name: pages
 on:
-  workflow_run:
-    workflows: [ci]
-    types: [completed]
-    branches: [main]
+  # ci.yml calls this workflow once the tests of main have passed.
+  workflow_call:
   workflow_dispatch:
-concurrency:
-  group: pages
 permissions:
   contents: read
   pages: write
   id-token: write
 jobs:
   publish:
-    # A push is published once its tests have passed. A pull request never is, even from a fork's branch called main.
-    if: >-
-      github.event_name == 'workflow_dispatch' ||
-      (github.event.workflow_run.conclusion == 'success' && github.event.workflow_run.event == 'push')
+    concurrency: pages
     runs-on: ubuntu-latest
     timeout-minutes: 120
     environment:
@@ -26,8 +19,6 @@ jobs:
       url: ${{ steps.deployment.outputs.page_url }}
     steps:
       - uses: actions/checkout@v7
-        with:
-          ref: ${{ github.event.workflow_run.head_sha || github.sha }}
       - uses: actions/cache@v6
         with:
           path: |
@@ -38,7 +29,7 @@ jobs:
           key: pages-${{ runner.os }}-${{ hashFiles('rust-toolchain.toml', 'Cargo.lock', 'tests/xtask/src/tools.rs') }}
           restore-keys: pages-${{ runner.os }}-
       - id: pages
-        uses: actions/configure-pages@v5
+        uses: actions/configure-pages@v6
       - run: cargo xtask build
         env:
           SWITCHYARD_SITE_URL: ${{ steps.pages.outputs.base_url }}
