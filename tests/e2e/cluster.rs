@@ -7,6 +7,7 @@ use anyhow::{Context, Result, ensure};
 use fantoccini::key::Key;
 use serde_json::json;
 use switchyard::cluster::from_link;
+use switchyard_support::Edited as _;
 
 use crate::{
     accessibility::{axe_source, check_accessibility},
@@ -126,7 +127,7 @@ async fn dropped_files_stay_local_and_are_anonymised_in_links() -> Result<()> {
 async fn a_folder_is_read_a_bad_dump_is_refused_and_a_dump_still_runs() -> Result<()> {
     with_page("a_folder_is_read", async |page| {
         page.open_default().await?;
-        open_file(page, "bad-dump.yaml", NODES.replace("cpu: 2", "cpu: 2x").as_bytes()).await?;
+        open_file(page, "bad-dump.yaml", NODES.edited("cpu: 2", "cpu: 2x").as_bytes()).await?;
         page.expect_text("cluster-error", &["bad-dump.yaml", "line 4", "status.allocatable.cpu"])
             .await?;
 
@@ -146,13 +147,13 @@ async fn a_folder_is_read_a_bad_dump_is_refused_and_a_dump_still_runs() -> Resul
         }
         page.expect_text("cluster-origin", &["2 nodes, 1 pod, 1 pending"]).await?;
 
-        let pods = PODS.replace("<b>", "big");
+        let pods = PODS.edited("<b>", "big");
         open_file(page, "dump.yaml", format!("{NODES}---\n{pods}").as_bytes()).await?;
         page.click("cluster-simulate").await?;
         page.find("worker-acme-2").await?;
         // A file without nodes has no cluster to analyse, so its pods are simulated on generated
         // nodes.
-        open_file(page, "pods.json", pods.replace("acme-big", "alone").as_bytes()).await?;
+        open_file(page, "pods.json", pods.edited("acme-big", "alone").as_bytes()).await?;
         page.find("service-alone").await.map(drop)
     })
     .await

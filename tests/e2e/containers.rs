@@ -10,6 +10,7 @@ use crate::{
     files::open_file,
     harness::{Page, with_page},
 };
+use switchyard_support::Edited as _;
 
 const COMPOSE: &str = "
 services:
@@ -175,7 +176,7 @@ async fn invalid_manifest_is_rejected_with_its_position_and_leaves_the_run_uncha
         let cycle =
             "services:\n  a: {image: x, depends_on: [b]}\n  b: {image: x, depends_on: [a]}\n";
         let bad = INVALID_CPU_REQUESTS.iter().map(|(cpu, expected)| {
-            ("bad.k8s.yaml", MANIFEST.replace("cpu: 100m", cpu), expected.to_vec())
+            ("bad.k8s.yaml", MANIFEST.edited("cpu: 100m", cpu), expected.to_vec())
         });
         let other_cases = [
             ("bombs.k8s.yaml", alias_bomb, vec!["a63.0", "nested more than 64 deep"]),

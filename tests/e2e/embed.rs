@@ -5,6 +5,7 @@ use anyhow::{Context, Result, ensure};
 use serde_json::{Value, json};
 use std::{fs, path::PathBuf};
 use switchyard::{builtin, clock::Time, exercise, link::RunLink};
+use switchyard_support::Edited as _;
 use xtask::server::Server;
 
 use crate::harness::{Page, scratch_dir, with_page};
@@ -315,7 +316,7 @@ async fn figure_emits_events_during_playback() -> Result<()> {
 async fn a_still_fits_its_slide_and_a_missing_file_is_named() -> Result<()> {
     with_page("a_still_on_a_slide", async |page| {
         let image = "<img width=\"100%\" alt=\"\" src=\"data:image/svg+xml,%3Csvg xmlns='http://www.w3.org/2000/svg' viewBox='0 0 4 3'/%3E\">";
-        let figure = figure_element_html(page, "scenario=./mine.yaml").replace("<p id=\"still\">A still picture</p>", image);
+        let figure = figure_element_html(page, "scenario=./mine.yaml").edited("<p id=\"still\">A still picture</p>", image);
         let slide = format!("<div class=marpit><section style=\"width: 800px; height: 450px\"><h1>Title</h1>{figure}</section></div>");
         let host = ThirdPartySite::serve("still", "", &slide)?;
         page.client.goto(&host.server.address()).await?;

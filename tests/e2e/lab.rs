@@ -11,6 +11,7 @@ use crate::{
     embed::{ThirdPartySite, call_figure},
     harness::{Page, with_page},
 };
+use switchyard_support::Edited as _;
 
 const STALE_READ_HISTORY: &str =
     "<b>A,write,x,1,0,10\n<b>A,write,x,2,20,30\n<img src=x>,read,x,1,40,50\n";
@@ -140,7 +141,7 @@ async fn a_dropped_history_is_judged_read_by_keyboard_edited_and_shared() -> Res
         page.expect_text("headline", &[&verdict]).await?;
 
         click(page, "edit").await?;
-        page.fill("editor", &STALE_READ_HISTORY.replace("20,30", "soon,30")).await?;
+        page.fill("editor", &STALE_READ_HISTORY.edited("20,30", "soon,30")).await?;
         click(page, "run").await?;
         page.expect_text("editor-error", &["line 2"]).await?;
         page.expect_text("wrong-line", &["2"]).await?;

@@ -6,6 +6,7 @@ use std::{fs, path::PathBuf, time::Duration};
 use anyhow::{Context, Result, ensure};
 use serde_json::{Value, json};
 use switchyard_bundle::offline;
+use switchyard_support::Edited as _;
 use tokio::time::sleep;
 use xtask::{server::Server, site};
 
@@ -57,8 +58,7 @@ impl Host {
     fn deploy_change(&self, name: &str, from: &str, to: &str) -> Result<()> {
         let site = self.folder.join(BASE);
         let text = fs::read_to_string(site.join(name))?;
-        ensure!(text.contains(from), "{name} has no {from:?}");
-        fs::write(site.join(name), text.replace(from, to))?;
+        fs::write(site.join(name), text.edited(from, to))?;
         offline::write_worker(&workspace_root()?, &site)
     }
 }

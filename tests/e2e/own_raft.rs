@@ -9,6 +9,7 @@ use serde_json::json;
 use crate::accessibility::{axe_source, check_accessibility};
 use crate::harness::{Page, with_page};
 use crate::sharing::copy_share_link;
+use switchyard_support::Edited as _;
 
 const STARTER: &str = include_str!("../../static/own-raft/raft.js");
 const CORRECT: &str = include_str!("../../core/checkers/laboratory/tests/nodes/correct.js");
@@ -150,7 +151,7 @@ async fn code_that_cannot_run_gets_a_plain_message_and_stays_in_the_draft() -> R
             ("for (const all = []; ; ) all.push(new Array(1e6).fill(1));", "memory"),
             ("node.term = 'one';", "whole number"),
         ] {
-            let source = STARTER.replace("node.term = 0;", statement);
+            let source = STARTER.edited("node.term = 0;", statement);
             page.fill("script", &source).await?;
             page.click("raft-test").await?;
             page.expect_text("raft-verdict", &[phrase]).await?;

@@ -8,6 +8,7 @@ use anyhow::{Context, Result, bail, ensure};
 use serde_json::json;
 use switchyard::lab::external::Checker;
 use switchyard_own_raft::{FreeAction, FreePlan, FreeRun, Stage, Verdict, WALKS_PER_TEST};
+use switchyard_support::Edited as _;
 use switchyard_view::worker::WorkerRequest;
 use switchyard_view::worker::raft::{RaftAnswer, RaftJob};
 
@@ -57,7 +58,7 @@ fn plan() -> FreePlan {
 
 /// Checks that both builds find the same failure once `right` is replaced by `wrong`.
 async fn expect_same_failure(page: &Page, right: &str, wrong: &str) -> Result<()> {
-    let source = CORRECT.replace(right, wrong);
+    let source = CORRECT.edited(right, wrong);
     let Ok(program) = switchyard_quickjs::load(&source) else { bail!("{wrong} is refused") };
     let verdict = Checker::new(program).test(Stage::Persistence, WALKS_PER_TEST, &mut |_| true);
     let Verdict::Failed(failure) = verdict else { bail!("{wrong} is not found") };

@@ -6,6 +6,7 @@ use fantoccini::{Locator, key::Key};
 use serde_json::{Value, json};
 use std::{fs, time::Duration};
 use switchyard::{clock::Time, link, scenario::Input, session::Session};
+use switchyard_support::Edited as _;
 use tokio::time::sleep;
 
 use crate::{
@@ -303,7 +304,7 @@ async fn where_wasm_is_forbidden_element_and_frame_show_a_still_picture_and_say_
     with_page_under(name, "s/", async |page| {
         // Imitate a host that serves the site with a stricter Content Security Policy.
         let file = scratch_dir()?.join(name).join("s/embed/index.html");
-        let strict = fs::read_to_string(&file)?.replace(" 'wasm-unsafe-eval'", "");
+        let strict = fs::read_to_string(&file)?.edited(" 'wasm-unsafe-eval'", "");
         fs::write(file, strict)?;
         let body = format!(
             "<script type=\"module\" src=\"{0}figure.js\"></script><switchyard-figure scenario=\"leader-crash\"><img id=\"still\" alt=\"still\" src=\"data:image/svg+xml,<svg xmlns='http://www.w3.org/2000/svg'/>\"></switchyard-figure>

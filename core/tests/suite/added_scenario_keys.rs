@@ -14,6 +14,7 @@ use switchyard::scenario::{RunConfig, Scenario};
 use switchyard::script::Script;
 use switchyard::session::Session;
 use switchyard::world::World;
+use switchyard_support::Edited as _;
 
 /// A scenario with I/O bursts and context switches. P1 runs during seconds 0-3 and 6-8. P2 runs
 /// 4-5, does I/O until 9, and runs 10-11. Without context switches, P2 would run 3-4 and 8-9.
@@ -105,7 +106,7 @@ fn races_and_sweeps_preserve_and_vary_added_keys() {
 #[test]
 fn added_key_errors_have_locations_and_scenario_parse_rejects_added_keys() {
     let error =
-        |from: &str, to: &str| RunConfig::parse(&IO_BURST_SCENARIO.replace(from, to)).unwrap_err();
+        |from: &str, to: &str| RunConfig::parse(&IO_BURST_SCENARIO.edited(from, to)).unwrap_err();
     let range_error = error("after: 1s", "after: 3s");
     assert_eq!(range_error.line, 7);
     assert_eq!(&*range_error.path, "workload.0.tasks.1.io_bursts.0.after");
@@ -119,7 +120,7 @@ fn added_key_errors_have_locations_and_scenario_parse_rejects_added_keys() {
             .contains("did you mean \"context_switch\"")
     );
     let unsupported_error =
-        Scenario::parse(&IO_BURST_SCENARIO.replace("context_switch: 1s", "seed: 1")).unwrap_err();
+        Scenario::parse(&IO_BURST_SCENARIO.edited("context_switch: 1s", "seed: 1")).unwrap_err();
     assert!(unsupported_error.line == 6, "{unsupported_error}");
     assert!(
         unsupported_error.message.starts_with("io_bursts is not supported here"),
@@ -224,7 +225,7 @@ fn the_next_burst_is_a_share_of_the_estimate() {
     session.seek(Time(1));
     assert_eq!(session.view().workers[0].running[0].name, "A");
     // Task A's second burst is likewise a share of the estimate: one ninth.
-    let text = text.replace("estimate: 1s", "estimate: 9ms");
+    let text = text.edited("estimate: 1s", "estimate: 9ms");
     let mut session = Session::from_config(RunConfig::parse(&text).unwrap()).unwrap();
     session.seek(Time(9_500_000));
     let waiting = session.view().workers[0].queue.tasks[0].id;

@@ -16,6 +16,7 @@ use switchyard::exercise::{
 use switchyard::markup::Lang;
 use switchyard::scenario::{Input, from_text};
 use switchyard::world::World;
+use switchyard_support::Edited as _;
 use switchyard_support::scope::quick_or_full;
 
 const OWN: &str = "
@@ -196,7 +197,7 @@ fn a_code_needs_the_results_of_all_seeds() {
 #[test]
 fn a_fault_follows_its_replica_when_names_change() {
     for (nodes, before, after) in [("{}, {}", "w2", "w4"), ("{name: web}", "web", "web1")] {
-        let text = OWN.replace("{name: web, count: 2}", nodes).replace("web2", before);
+        let text = OWN.edited("{name: web, count: 2}", nodes).edited("web2", before);
         let assignment = Assignment::parse(&text).unwrap();
         let config = assignment.brief().unwrap().config(&design("{nodes.0.count: 3}"), 1).unwrap();
         assert_eq!(config.scenario.script[0].input, Input::Crash(after.to_owned()));
@@ -237,11 +238,11 @@ fn a_class_is_graded_by_its_designs() {
 #[test]
 fn the_name_depends_on_the_rules_and_not_on_the_wording() {
     let name = |text: &str| Assignment::parse(text).unwrap().name().to_owned();
-    assert_eq!(name(&OWN.replace("Survive", "Outlast")), name(OWN));
+    assert_eq!(name(&OWN.edited("Survive", "Outlast")), name(OWN));
     for (old, new) in
         [("budget: 5", "budget: 6"), ("1..8", "1..9"), ("0.3", "0.4"), ("seeds: 3", "seeds: 4")]
     {
-        assert_ne!(name(&OWN.replace(old, new)), name(OWN), "{new}");
+        assert_ne!(name(&OWN.edited(old, new)), name(OWN), "{new}");
     }
 }
 
@@ -261,7 +262,7 @@ fn invalid_files_are_refused_with_the_reason() {
         ("requests.latency.p90", "happiness", "happiness"),
         ("changes:", many.as_str(), "at most 32 changes"),
     ] {
-        let error = Assignment::parse(&OWN.replace(old, new)).unwrap_err();
+        let error = Assignment::parse(&OWN.edited(old, new)).unwrap_err();
         assert!(error.contains(reason), "{new}: {error}");
     }
 }

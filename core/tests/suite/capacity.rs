@@ -9,6 +9,7 @@ use switchyard::expect;
 use switchyard::race::{Estimate, MinimumSearch, MinimumSearchPlan, MinimumSearchResults};
 use switchyard::scenario::RunConfig;
 use switchyard::world::World;
+use switchyard_support::Edited as _;
 
 fn run(config: &RunConfig) -> World {
     let mut world = World::from_config(config).unwrap();
@@ -128,7 +129,7 @@ expect: {layers.mail.backlog.mean_age: {max: 0.6}}
 
 #[test]
 fn the_findings_do_not_depend_on_how_many_trials_run_at_once() {
-    let text = pool_scenario(2.6, 0.3).replace("2500", "200");
+    let text = pool_scenario(2.6, 0.3).edited("2500", "200");
     for start in [1, 3, 4, 9] {
         let [sequential, concurrent] = [1, 4]
             .map(|concurrency| search_concurrently(&text, start, "all.wait.mean", concurrency));
@@ -139,9 +140,8 @@ fn the_findings_do_not_depend_on_how_many_trials_run_at_once() {
 
 #[test]
 fn a_goal_that_no_number_meets_has_no_answer() {
-    let text = pool_scenario(1.0, 0.0)
-        .replace("all.wait.mean", "all.turnaround.mean")
-        .replace("2500", "20");
+    let text =
+        pool_scenario(1.0, 0.0).edited("all.wait.mean", "all.turnaround.mean").edited("2500", "20");
     assert_eq!(search_min_servers(&text, 1, "all.turnaround.mean").fewest, None);
 }
 
@@ -291,7 +291,7 @@ fn units_and_ranges_are_read_as_people_type_them() {
 fn the_write_latency_of_the_control_plane_follows_the_network() {
     let text = "{version: 1, until: 20s, control: {raft: {nodes: 3}}, network: {latency: {fixed: LATENCY}}, nodes: [{}], compare: {probe: 100ms}}";
     let [near, far] = ["5ms", "15ms"]
-        .map(|latency| measure(&text.replace("LATENCY", latency), 1, ["probe.latency.p50"])[0]);
+        .map(|latency| measure(&text.edited("LATENCY", latency), 1, ["probe.latency.p50"])[0]);
     assert!((far - near - 0.04).abs() < 1e-3, "{near} {far}");
 }
 

@@ -6,6 +6,7 @@
 use serde_json::{Value, json};
 use std::io::Write;
 use std::process::{Command, Stdio};
+use switchyard_support::Edited as _;
 
 const STALE_READ_HISTORY: &str = "A,write,x,1,0,10\nA,write,x,2,20,30\nB,read,x,1,30.29,50\n";
 
@@ -99,7 +100,7 @@ fn the_exit_code_is_the_verdict() {
 #[test]
 fn json_has_linearization_points_and_no_control_characters() {
     let (_, out, _) =
-        run_with_stdin("check - --format json", &STALE_READ_HISTORY.replace('B', "\u{9b}"));
+        run_with_stdin("check - --format json", &STALE_READ_HISTORY.edited("B", "\u{9b}"));
     assert!(!out.trim_end().contains(char::is_control), "{out:?}");
     let report: Value = serde_json::from_str(&out).unwrap();
     assert_eq!(report["order"], json!([{"operation": 0, "at": 500}, {"operation": 1, "at": 2500}]));

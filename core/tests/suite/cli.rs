@@ -13,6 +13,7 @@ use switchyard::clock::Time;
 use switchyard::link::{self, Link, RunLink};
 use switchyard::scenario::Input;
 use switchyard::session::Session;
+use switchyard_support::Edited as _;
 
 /// Runs `switchyard` with `args`, writing `stdin` to its standard input.
 fn run_cli(args: &[&str], stdin: &[u8]) -> Output {
@@ -121,7 +122,7 @@ fn without_provenance(table: &str) -> String {
 #[test]
 fn every_output_includes_its_provenance() {
     let version = env!("CARGO_PKG_VERSION");
-    let scenario = SMALL_SCENARIO.replace("name: A", "name: 'A,\"'");
+    let scenario = SMALL_SCENARIO.edited("name: A", "name: 'A,\"'");
     let flags = ["-", "--set", "policies.queue=sjf", "--seed", "3", "--format"];
     let run: &[&str] = &["run"];
     // A race compares several settings (its lanes) on the same tasks.
@@ -472,10 +473,7 @@ fn solve_names_the_fields_that_it_does_not_read() {
 
 #[test]
 fn imports_become_scenarios_that_run() {
-    let scenario = run_ok(
-        &["import", "csv", "-"],
-        "arrival,length,colour\n0,2\n0,3\n".replace(",colour", "").as_str(),
-    );
+    let scenario = run_ok(&["import", "csv", "-"], "arrival,length\n0,2\n0,3\n");
     assert!(scenario.starts_with("version: 1\n"), "{scenario}");
     assert!(run_ok(&["run", "-"], &scenario).contains("makespan 5.000 s"));
 

@@ -8,6 +8,7 @@ use std::fs;
 use std::io::Write;
 use std::path::Path;
 use std::process::{Command, Stdio};
+use switchyard_support::Edited as _;
 
 const NODE: &str = "kind: Node\nmetadata: {name: n1}\nstatus: {allocatable: {cpu: 4}}\n";
 const POD: &str = "kind: Pod\nmetadata: {name: web}\nspec: {containers: [{resources: {requests: {cpu: 1500m}}}]}\n";
@@ -76,7 +77,7 @@ fn a_folder_is_read_and_the_answer_is_json() {
 
 #[test]
 fn unchecked_constraint_prevents_a_positive_answer() {
-    let dump = format!("{NODE}---\n{}", POD.replace("spec: {", "spec: {runtimeClassName: kata, "));
+    let dump = format!("{NODE}---\n{}", POD.edited("spec: {", "spec: {runtimeClassName: kata, "));
     for question in ["why", "fits"] {
         let (code, out, error) = run_cluster(&["-", question, "web"], &dump);
         assert!(code == 3, "{out}{error}");
@@ -95,9 +96,9 @@ fn an_anonymous_dump_is_read_again() {
 
 #[test]
 fn control_characters_in_names_do_not_reach_the_terminal() {
-    let (code, out, error) = run_cluster(&["-", "drain", "n"], &NODE.replace("n1", "\"n\\e\""));
+    let (code, out, error) = run_cluster(&["-", "drain", "n"], &NODE.edited("n1", "\"n\\e\""));
     assert!(code == 1, "{error:?}");
     assert!(!(out + &error).contains('\u{1b}'), "{error:?}");
-    let (_, summary, _) = run_cluster(&["-"], &NODE.replace("n1", "\"n\\e\""));
+    let (_, summary, _) = run_cluster(&["-"], &NODE.edited("n1", "\"n\\e\""));
     assert!(summary.contains("n\u{fffd}"));
 }

@@ -5,6 +5,7 @@
 
 use switchyard::exercise::{Assignment, CODE_EXERCISES, TestVerdict};
 use switchyard::script::Script;
+use switchyard_support::Edited as _;
 
 const CUSTOM_EXERCISE: &str = "task: Place them.
 scenario:
@@ -57,9 +58,9 @@ fn seeds_cycle_through_the_variants() {
 fn a_script_that_halts_is_slow_or_leaves_tasks_undone_fails() {
     assert!(grade_script(CUSTOM_EXERCISE, "fn score(task, node) { 0 }", &[]).passed);
     let large_exercise = CUSTOM_EXERCISE
-        .replace("limit: 20", "limit: 5000")
-        .replace("rate: 2", "rate: 100")
-        .replace("1s", "1ms");
+        .edited("limit: 20", "limit: 5000")
+        .edited("rate: 2", "rate: 100")
+        .edited("1s", "1ms");
     for (file, body, expected) in [
         (CUSTOM_EXERCISE, "()", "only 0 tasks were completed"),
         (CUSTOM_EXERCISE, "if task.id < 2 { 0 }", "only 2 tasks were completed"),
@@ -74,15 +75,15 @@ fn a_script_that_halts_is_slow_or_leaves_tasks_undone_fails() {
 
 #[test]
 fn the_worst_seed_decides_and_a_metric_without_a_value_fails() {
-    let file = CUSTOM_EXERCISE.replace("1.0, reference: as-is", "100");
+    let file = CUSTOM_EXERCISE.edited("1.0, reference: as-is", "100");
     let source = "fn score(task, node) { 0 }";
     let results = [1, 2, 3, 4].map(|seed| grade_script(&file, source, &[seed]));
     let worst = results.iter().max_by(|a, b| a.value.partial_cmp(&b.value).unwrap()).unwrap();
     assert_eq!(grade_script(&file, source, &[1, 2, 3, 4]), *worst);
-    let tight = file.replace("100", &(worst.value.unwrap() - 1e-6).to_string());
+    let tight = file.edited("100", &(worst.value.unwrap() - 1e-6).to_string());
     assert!(worst.passed);
     assert!(!grade_script(&tight, source, &[1, 2, 3, 4]).passed);
-    let unmeasured = grade_script(&file.replace("all.wait.mean", "clients.failed"), source, &[1]);
+    let unmeasured = grade_script(&file.edited("all.wait.mean", "clients.failed"), source, &[1]);
     assert!(!unmeasured.passed);
     assert_eq!(unmeasured.value, None);
 }
@@ -94,10 +95,10 @@ fn exercise_name_depends_on_its_rules_and_it_has_no_completion_code() {
     assert!(Assignment::is_file(CUSTOM_EXERCISE));
     assert!(assignment.completion_code(&[]).is_err());
     assert_eq!(
-        [name(&assignment.link()), name(&CUSTOM_EXERCISE.replace("{ 0 }", "{ 1 }"))],
+        [name(&assignment.link()), name(&CUSTOM_EXERCISE.edited("{ 0 }", "{ 1 }"))],
         [assignment.name(); 2]
     );
-    assert_ne!(name(&CUSTOM_EXERCISE.replace("1.0", "1.5")), assignment.name());
+    assert_ne!(name(&CUSTOM_EXERCISE.edited("1.0", "1.5")), assignment.name());
 }
 
 #[test]
@@ -114,7 +115,7 @@ fn a_wrong_file_is_refused() {
         ("seeds: 3", "seeds: 1\nvariants: [[seed=2]]", "more seeds than variants"),
         ("as-is", "best_fti", "best_fit"),
     ] {
-        let error = Assignment::parse(&CUSTOM_EXERCISE.replace(original, replacement)).unwrap_err();
+        let error = Assignment::parse(&CUSTOM_EXERCISE.edited(original, replacement)).unwrap_err();
         assert!(error.contains(expected), "{replacement}: {error}");
     }
 }
@@ -122,11 +123,11 @@ fn a_wrong_file_is_refused() {
 #[test]
 fn a_statistic_without_samples_meets_no_bound() {
     let file =
-        CUSTOM_EXERCISE.replace("1.0, reference: as-is", "100").replace("fixed: 1s", "fixed: 2m");
+        CUSTOM_EXERCISE.edited("1.0, reference: as-is", "100").edited("fixed: 1s", "fixed: 2m");
     for metric in ["all.wait.mean", "turns.longest_wait"] {
         assert!(
             !grade_script(
-                &file.replace("all.wait.mean", metric),
+                &file.edited("all.wait.mean", metric),
                 "fn score(task, node) { 0 }",
                 &[1]
             )
@@ -205,7 +206,7 @@ fn script_and_reference_replace_the_policy_of_the_only_source() {
 fn a_source_keeps_its_queue_if_another_calls_the_script() {
     switchyard::script::install();
     let file = exercise_with_source_policy("queue", "lifo, nodes: [w1]", "fcfs")
-        .replace("write:", "    - {class: other, think: 1s, service: 1s, nodes: [w2]}\nwrite:");
+        .edited("write:", "    - {class: other, think: 1s, service: 1s, nodes: [w2]}\nwrite:");
     let assignment = Assignment::parse(&file).unwrap();
     let config = assignment.coding().unwrap().config(&Script::new("fn key(task, now) { 0 }"), 1);
     assert_eq!(config.additions.source(0).queue.as_ref().unwrap().key(), "lifo");

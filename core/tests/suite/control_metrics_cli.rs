@@ -11,6 +11,7 @@ use switchyard::clock::Time;
 use switchyard::progress::Progress;
 use switchyard::scenario::Scenario;
 use switchyard::world::World;
+use switchyard_support::Edited as _;
 
 const ONE_FAILOVER: &str = "{at: 1s, crash: n1}, {at: 1.5s, timeout: n2}";
 
@@ -55,7 +56,7 @@ fn assert_has_line(text: &str, expected: &str) {
 #[test]
 fn a_failover_lasts_from_the_fault_until_the_successor_serves() {
     for fault in ["crash", "pause", "isolate"] {
-        let progress = run(&raft_scenario(&ONE_FAILOVER.replace("crash", fault)));
+        let progress = run(&raft_scenario(&ONE_FAILOVER.edited("crash", fault)));
         assert_eq!(progress.failovers, 1, "{fault}");
         assert_eq!(progress.failover.unwrap().mean, 0.54, "{fault}");
         assert_eq!(progress.leader_failed_at, None, "{fault}");

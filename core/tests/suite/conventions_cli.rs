@@ -8,6 +8,7 @@ use super::store_cli::TestFolder;
 use serde_json::{Value, json};
 use std::fs;
 use switchyard::exercise::puzzle;
+use switchyard_support::Edited as _;
 
 fn folder_with_inputs(name: &str) -> TestFolder {
     let folder = TestFolder::new(name);
@@ -59,7 +60,7 @@ fn two_spellings_give_the_same_output() {
         ("grade clocks {}", "in[1]/*", "in[1]/ada.txt in[1]/bo.txt"),
         ("merge {}", "plan.*.db --into a.db", "plan.1-of-2.db plan.2-of-2.db --into b.db"),
     ] {
-        let [first, second] = [first, second].map(|args| folder.run(&call.replace("{}", args)));
+        let [first, second] = [first, second].map(|args| folder.run(&call.edited("{}", args)));
         let (exit_code, stdout, _) = &first;
         assert!([0, 3].contains(exit_code), "{call}: {first:?}\n{second:?}");
         assert!(!stdout.is_empty(), "{call}: {first:?}\n{second:?}");

@@ -6,6 +6,7 @@
 use super::store_cli::{ENDLESS_SCENARIO, TestFolder, wait_until};
 use serde_json::{Value, json};
 use std::io::Read as _;
+use switchyard_support::Edited as _;
 
 /// The plan of a parameter sweep: two queue disciplines with two seeds each.
 const PLAN: &str = "{version: 1, title: two, scenario: convoy-fcfs, set: {expect: {}}, vary: {queue: [fcfs, sjf]}, seeds: 2}";
@@ -70,7 +71,7 @@ fn nothing_inherits_the_rows_that_a_deletion_with_sql_has_left() {
     let folder = folder_with_database("orphans");
     execute_sql(&folder, "DELETE FROM runs WHERE run = 2; DELETE FROM sweeps");
     assert!(folder.stderr("run convoy-fcfs --store a.db").contains("stored as run 3"));
-    folder.write("plan.yaml", &PLAN.replace("fcfs, sjf", "sjf, fcfs"));
+    folder.write("plan.yaml", &PLAN.edited("fcfs, sjf", "sjf, fcfs"));
     assert_eq!(folder.run_ok("sweep plan.yaml --store a.db"), folder.run_ok("sweep plan.yaml"));
     folder.run_ok("show a.db 2 --delete");
     assert_eq!(count_rows(&folder, "run", 2), 0);
@@ -80,7 +81,7 @@ fn nothing_inherits_the_rows_that_a_deletion_with_sql_has_left() {
 fn a_writer_ends_when_its_run_or_sweep_is_deleted() {
     let folder = TestFolder::new("meanwhile");
     folder.write("endless.yaml", ENDLESS_SCENARIO);
-    folder.write("plan.yaml", &PLAN.replace("seeds: 2", "seeds: 100000"));
+    folder.write("plan.yaml", &PLAN.edited("seeds: 2", "seeds: 100000"));
     for (args, table, column, selector) in [
         ("run endless.yaml", "task_rows", "run", "1"),
         ("sweep plan.yaml --threads 1", "trial_rows", "sweep", "--sweep 1"),
@@ -115,7 +116,7 @@ fn restored_dump_with_added_columns_accepts_runs_and_trials() {
         ),
         "mine,1"
     );
-    folder.write("plan.yaml", &PLAN.replace("seeds: 2", "seeds: 3"));
+    folder.write("plan.yaml", &PLAN.edited("seeds: 2", "seeds: 3"));
     assert_eq!(folder.run_ok("sweep plan.yaml --store a.db"), folder.run_ok("sweep plan.yaml"));
 }
 

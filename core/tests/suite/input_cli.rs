@@ -6,6 +6,7 @@
 
 use super::store_cli::TestFolder;
 use std::fs::{self, File};
+use switchyard_support::Edited as _;
 
 fn deployment(name: &str, replicas: &str) -> String {
     format!(
@@ -23,7 +24,7 @@ fn folder_with_manifests(name: &str) -> TestFolder {
     );
     let pod = r#"{"apiVersion": "v1", "kind": "Pod", "metadata": {"name": "cron"}, "spec": {"containers": [{"image": "x"}]}}"#;
     folder.write("app/jobs/cron.json", pod);
-    folder.write("app/mail.yml", &deployment("mail", "4").replace('\n', "\r\n"));
+    folder.write("app/mail.yml", &deployment("mail", "4").edited("\n", "\r\n"));
     folder.write("app/empty.yaml", "# later\n");
     folder.write("app/lint.yaml", "rules: {line-length: 120}\n");
     folder.write("app/.hidden.yaml", "{");
@@ -168,10 +169,10 @@ fn tasks_that_pile_up_end_at_the_memory_limit() {
     let load = "workload: [{arrivals: {poisson: {rate: 1e5}}, service: {fixed: 1s}}]";
     folder.write("flood.yaml", &format!("{{version: 1, nodes: [{{}}], until: 1h, {load}}}"));
     let growing = "until: 1h, script: [{at: 3000s, add_node: {}}]";
-    folder.write("pile.yaml", &folder.read("flood.yaml").replace("until: 1h", growing));
+    folder.write("pile.yaml", &folder.read("flood.yaml").edited("until: 1h", growing));
     folder.write("floods.yaml", "{version: 1, scenario: flood.yaml, seeds: 2}");
     folder.write("plan.yaml", "{version: 1, scenario: pile.yaml, seeds: 2}");
-    folder.write("calm.yaml", &folder.read("flood.yaml").replace("fixed: 1s", "fixed: 1us"));
+    folder.write("calm.yaml", &folder.read("flood.yaml").edited("fixed: 1s", "fixed: 1us"));
 
     let backlog_error = "more than 10000 tasks wait";
     let memory_error = "more memory than the limit of 10MB";

@@ -7,6 +7,7 @@
 
 use super::check_cli::run_with_stdin;
 use serde_json::Value;
+use switchyard_support::Edited as _;
 
 #[test]
 fn exit_code_reports_whether_a_property_is_violated() {
@@ -103,6 +104,6 @@ fn a_ballot_is_written_as_round_and_node() {
     assert!(trace.contains(r#""ballot":"1.3""#));
     let (_, summary, _) = run_with_stdin("run -", text);
     assert!(summary.contains(", ballot 1.3,"));
-    let (_, summary, _) = run_with_stdin("run -", &text.replace("multi_paxos", "paxos"));
+    let (_, summary, _) = run_with_stdin("run -", &text.edited("multi_paxos", "paxos"));
     assert!(summary.contains(", lock 1.3,"), "{summary}");
 }

@@ -11,6 +11,7 @@ use std::fs::File;
 use std::io::{BufRead as _, BufReader, Read as _, Write as _};
 use std::net::{TcpListener, TcpStream};
 use std::process::{Command, Stdio};
+use switchyard_support::Edited as _;
 
 const MANUAL: &str = include_str!("../../../static/manual/en/prometheus.md");
 
@@ -270,12 +271,12 @@ fn the_live_example_of_the_manual_fills_the_dashboard() {
         .split("```")
         .find_map(|block| block.strip_prefix("yaml,file=prometheus.yml"))
         .unwrap();
-    let prometheus = Prometheus::start(&folder, &config.replace(MANUAL_ADDRESS, &address));
+    let prometheus = Prometheus::start(&folder, &config.edited(MANUAL_ADDRESS, &address));
     wait_until("the first scrape", || !prometheus.query("up").is_empty());
     // At the manual's speed, the run takes 50 s.
     let speed = switchyard_support::scope::quick_or_full("--speed 12 ", "--speed 1 ");
     let call =
-        manual_call("--speed 1 ").replace(MANUAL_ADDRESS, &address).replace("--speed 1 ", speed);
+        manual_call("--speed 1 ").edited(MANUAL_ADDRESS, &address).edited("--speed 1 ", speed);
     let _running = folder.spawn(&call);
     wait_until("the end of the run", || prometheus.query("switchyard_simulated_seconds") == [50.0]);
     prometheus.assert_panels_have_data(&dashboard_panels(&folder));
@@ -299,7 +300,7 @@ fn the_backfill_of_the_manual_shows_the_outage_on_the_dashboard() {
     assert!(rejections[0] > 8.0, "{rejections:?}");
     let processors = panels.iter().find(|panel| panel["title"] == "Processors in use").unwrap();
     let shares = prometheus.query(
-        &processors["targets"][0]["expr"].as_str().unwrap().replace("$__rate_interval", "1m"),
+        &processors["targets"][0]["expr"].as_str().unwrap().edited("$__rate_interval", "1m"),
     );
     assert_eq!(
         shares.iter().map(|share| (100.0 * share).round()).collect::<Vec<_>>(),

@@ -14,6 +14,7 @@ use switchyard::scenario::Scenario;
 use switchyard::script::{Role, Script};
 use switchyard::trace::Fingerprint;
 use switchyard::world::World;
+use switchyard_support::Edited as _;
 
 const THREE_TASKS: &str =
     "{version: 1, nodes: [{}], workload: [{tasks: [{work: 1s}, {work: 9s}, {work: 2s}]}]}";
@@ -125,7 +126,7 @@ script: [{at: 2s, crash: w1}, {at: 2.2s, restart: w1}, {at: 4s, crash: w2}, {at:
     };
     assert_eq!(faults(shuffle_script()), "");
     assert!(
-        faults(&shuffle_script().replace("task.turn", "task.id"))
+        faults(&shuffle_script().edited("task.turn", "task.id"))
             .contains("keep state under task.turn")
     );
 }
@@ -272,7 +273,7 @@ fn a_sources_own_retry_script_keeps_its_state_when_the_default_changes() {
 #[test]
 fn values_that_mislead_a_script_get_a_note() {
     let late = "{version: 1, nodes: [{count: 2}], policies: {binding: late}, workload: [{tasks: [{work: 1s}]}]}";
-    let early = late.replace("late", "early");
+    let early = late.edited("late", "early");
     let has_note = |scenario: &str, expression: &str, words: &str| {
         let source = format!("fn pick(task, nodes) {{ let x = {expression}; nodes[0] }}");
         let notes = scenario_with_script(scenario, Role::Balance, &source).notes();

@@ -8,6 +8,7 @@ use super::store_cli::TestFolder;
 use std::fs;
 use std::os::unix::fs::PermissionsExt as _;
 use std::process::Command;
+use switchyard_support::Edited as _;
 
 /// A mock `sbatch` that uses a file as the queue. It renames the job, as a cluster's plugin might.
 const SBATCH: &str = r#"#!/bin/sh
@@ -72,7 +73,7 @@ fn an_array_is_submitted_once_and_a_part_that_failed_is_named() {
     );
     let script = folder.read("script");
     assert!(folder.read(&script).contains("--output=/dev/null"));
-    folder.write(&script.replace("array.sh", "plan.yaml"), "{");
+    folder.write(&script.edited("array.sh", "plan.yaml"), "{");
     finish_job(&folder, &["2"]);
     assert_sweep_step(&folder, 1, &["part-2.log ends with: error: plan.yaml", "added no trial"]);
     assert_eq!(folder.read("queue"), "");

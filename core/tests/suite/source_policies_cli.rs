@@ -10,6 +10,7 @@ use switchyard::scenario::RunConfig;
 use switchyard::subject::PictureKind;
 use switchyard::{admit::Admit, balance::Balance, guard::Guard, queue::Queue, retry::Retry};
 use switchyard_api::scenario::model::{Model, PolicyKey};
+use switchyard_support::Edited as _;
 
 const MIXED: &str = "{version: 1, until: 2s, nodes: [{count: 2}], workload: [
   {class: web, think: 100ms, service: 10ms, calls: db},
@@ -139,8 +140,7 @@ fn setting_an_overridden_policy_gives_a_note_with_the_path_that_works() {
 #[test]
 fn long_and_chinese_names_stay_whole_and_aligned() {
     let folder = TestFolder::new("long-names");
-    folder
-        .write("s.yaml", &MIXED.replace("web", "订单").replace("db", "recommendation-service-eu"));
+    folder.write("s.yaml", &MIXED.edited("web", "订单").edited("db", "recommendation-service-eu"));
     let text = folder.run_ok("run s.yaml").replace("订单", "wide");
     for heading in ["clients  ", "latency with calls", "tier utilisation"] {
         let lines: Vec<_> = text.lines().skip_while(|line| !line.starts_with(heading)).collect();

@@ -9,6 +9,7 @@ use switchyard::builtin;
 use switchyard::clock::Time;
 use switchyard::scenario::{RunConfig, Scenario};
 use switchyard_database::{DatabaseContents, ReadFailure, ReplayOutcome, RunState, save_run};
+use switchyard_support::Edited as _;
 
 /// A scenario with elections, outages, a task that is placed twice, and an unmet expectation.
 const EVENTFUL_SCENARIO: &str =
@@ -193,7 +194,7 @@ fn a_database_in_utf_16_or_out_of_a_dump_is_read() {
     let folder = TestFolder::new("encoded");
     folder.write(
         "eventful.yaml",
-        &EVENTFUL_SCENARIO.replace("until: 8s", "until: 1s").replace("运行", "运行 𝄞"),
+        &EVENTFUL_SCENARIO.edited("until: 8s", "until: 1s").edited("运行", "运行 𝄞"),
     );
     for file in ["UTF-16le", "UTF-16be"] {
         folder

@@ -6,6 +6,7 @@
 
 use super::store_cli::TestFolder;
 use serde_json::{Value, json};
+use switchyard_support::Edited as _;
 
 const QUEUE_SCENARIO: &str =
     "{version: 1, title: 'a <b> & c', seed: 18446744073709551610, nodes: [{}],
@@ -44,7 +45,7 @@ fn a_sweep_of_another_version_is_named_and_its_trials_are_kept_apart() {
         std::fs::copy(format!("{release}{file}"), folder.0.join(copy)).unwrap();
     }
     let before = json_result(&folder, "show plan.db --sweep 1");
-    folder.write("plan.yaml", &folder.read("plan.yaml").replace("seeds: 6", "seeds: 8"));
+    folder.write("plan.yaml", &folder.read("plan.yaml").edited("seeds: 6", "seeds: 8"));
     let (code, _, stderr) = folder.run("sweep plan.yaml");
     assert!(code == 0, "{stderr}");
     assert!(stderr.contains("sweep 1 is the same plan under version 0.1.0"), "{stderr}");
@@ -62,14 +63,14 @@ fn a_corrected_title_and_summary_keep_the_trials() {
     folder.run_ok("sweep plan.yaml");
     folder.write(
         "queue.yaml",
-        &QUEUE_SCENARIO.replace("'a <b> & c'", "Queue, summary: \"One server.\\nseed: 1\""),
+        &QUEUE_SCENARIO.edited("'a <b> & c'", "Queue, summary: \"One server.\\nseed: 1\""),
     );
     write_plan(&folder, &format!("{POLICIES}, seeds: 4"));
     let (code, _, stderr) = folder.run("sweep plan.yaml");
     assert!(code == 0, "{stderr}");
     assert!(stderr.contains("ran 2 trials"), "{stderr}");
     assert_eq!(folder.query_rows("plan.db", "SELECT design ->> 'title' FROM sweeps"), "Queue");
-    folder.write("queue.yaml", &QUEUE_SCENARIO.replace("0.8", "0.7"));
+    folder.write("queue.yaml", &QUEUE_SCENARIO.edited("0.8", "0.7"));
     assert!(folder.stderr("sweep plan.yaml").contains("ran 8 trials"));
 }
 
@@ -266,19 +267,15 @@ fn the_pods_of_the_job_yield_the_local_result() {
         serde_json::from_value(job["template"]["spec"]["containers"][0]["args"].clone()).unwrap();
     for index in ["0", "1"] {
         pod.run_ok(
-            &args
-                .join(" ")
-                .replace("$(PART)", index)
-                .replace("/plan/", "")
-                .replace("/results/", ""),
+            &args.join(" ").edited("$(PART)", index).edited("/plan/", "").edited("/results/", ""),
         );
     }
 
     let part = args.iter().find_map(|arg| arg.strip_prefix("/results/")).unwrap();
     pod.run_ok(&format!(
         "merge {} {} --into all.db",
-        part.replace("$(PART)", "0"),
-        part.replace("$(PART)", "1")
+        part.edited("$(PART)", "0"),
+        part.edited("$(PART)", "1")
     ));
     assert_eq!(json_result(&pod, "show all.db --sweep 1"), json_result(&folder, "sweep plan.yaml"));
 }
@@ -333,7 +330,7 @@ fn help_examples_run_and_commands_have_completions_and_man_pages() {
     let folder = TestFolder::new("examples");
     let help = folder.run_ok("sweep --help");
     let plan = help.split_once("An example of a plan:\n").unwrap().1.split_once("\n\n").unwrap().0;
-    folder.write("plan.yaml", &plan.replace("seeds: 1000", "seeds: 2"));
+    folder.write("plan.yaml", &plan.edited("seeds: 1000", "seeds: 2"));
     folder.write("sjf.rhai", "fn key(task, now) { task.work }");
     folder.run_ok("man pages");
     let completions = folder.run_ok("completions bash");

@@ -7,6 +7,7 @@ use crate::lms_exports_cli::{
     completion_code_for, folder_with_files, run_grade, run_in_folder, zip_archive,
 };
 use std::path::{Path, PathBuf};
+use switchyard_support::Edited as _;
 
 const SCRIPT: &str = "fn key(task, now) { task.remaining }\nfn preemptive() { true }";
 
@@ -106,7 +107,7 @@ fn a_copied_code_gets_0_if_it_is_the_only_code() {
 fn a_table_in_html_is_read_in_any_layout() {
     let table = "all.xls=<html><table><tr><th>Name</th><th>Code</th></tr>\
                  <tr><td><p>A</p></td><td>Here:<br>$</td></tr><tr><td>B<td></table>";
-    for table in [table.to_owned(), table.replace('>', ">\n\t")] {
+    for table in [table.to_owned(), table.edited(">", ">\n\t")] {
         assert_eq!(scores(&write_files("html-table", &table), "all.xls"), ["1", "0"], "{table}");
     }
 }
@@ -174,7 +175,7 @@ fn a_row_without_an_answer_has_no_score_unless_it_is_blank() {
         "Name,Code,Your work\nA,$,https://example.org/a\nB,,https://example.org/b\nC,,",
         "A,$\nB,https://example.org/b\nC,",
     ] {
-        let table = table.replace('$', &completion_code_for(""));
+        let table = table.edited("$", &completion_code_for(""));
         let folder = folder_with_files("no-answer-row", &[("all.csv", table.as_bytes())]);
         assert_eq!(scores(&folder, "all.csv"), ["1", "", "0"], "{table}");
     }
@@ -194,11 +195,11 @@ fn a_script_in_a_document_passes_or_has_no_score() {
         ("a.rhai", format!("x = 5;\n{SCRIPT}"), "0"),
         ("a.rhai", format!("{SCRIPT}\nfun other(task) {{ 1 }}"), "0"),
         ("a.rhai", format!("{SCRIPT}\nthis is broken("), "0"),
-        ("a.txt", SCRIPT.replace('\n', "\nAnd then:\n"), "2"),
+        ("a.txt", SCRIPT.edited("\n", "\nAnd then:\n"), "2"),
         ("a.txt", format!("Answer: {SCRIPT}"), ""),
-        ("a.txt", SCRIPT.replace("true", "1 &lt; 2"), ""),
+        ("a.txt", SCRIPT.edited("true", "1 &lt; 2"), ""),
         ("a.rtf", format!("{{\\rtf1 {}}}", SCRIPT.replace('{', "\\{").replace('}', "\\}")), ""),
-        ("a.rhai", SCRIPT.replace("true", "true +"), "0"),
+        ("a.rhai", SCRIPT.edited("true", "true +"), "0"),
         ("a.rhai", format!("{SCRIPT}}}"), "0"),
     ] {
         let folder = folder_with_files("documents", &[(name, text.as_bytes())]);

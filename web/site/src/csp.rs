@@ -27,12 +27,13 @@ pub fn add_style_hashes(page: &str) -> Result<String> {
 #[cfg(test)]
 mod tests {
     use super::*;
+    use switchyard_support::Edited as _;
 
     #[test]
     fn a_style_is_allowed_by_its_hash_and_only_once() {
         let page = "<meta content=\"style-src 'self'; img-src 'self'\"><style>a{}</style><style>a{}</style>";
         let hash = "sha256-X1RutGBrXCt9KkSaXMK7tHftWiRscFHOhxsS8tv8hBk=";
-        let expected = page.replace("style-src 'self'", &format!("style-src 'self' '{hash}'"));
+        let expected = page.edited("style-src 'self'", &format!("style-src 'self' '{hash}'"));
         assert_eq!(add_style_hashes(page).unwrap(), expected);
     }
 

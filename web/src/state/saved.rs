@@ -276,6 +276,7 @@ mod tests {
     use super::*;
     use switchyard_api::scenario::Input;
     use switchyard_api::session::Session;
+    use switchyard_support::Edited as _;
     use switchyard_view::library;
 
     fn entry(id: &str, name: &str, saved_at_ms: u64) -> SavedRun {
@@ -313,9 +314,9 @@ mod tests {
         let good = entry("1", "Mine", 5).serialise();
         assert!(SavedRun::parse(&good).is_some());
         assert_eq!(SavedRun::parse("nonsense"), None);
-        assert_eq!(SavedRun::parse(&good.replace("\"name\"", "\"nmae\"")), None);
-        assert_eq!(SavedRun::parse(&good.replace("\"id\":\"1\"", "\"id\":\"\"")), None);
-        let long = SavedRun::parse(&good.replace("Mine", &"x".repeat(5_000))).unwrap();
+        assert_eq!(SavedRun::parse(&good.edited("\"name\"", "\"nmae\"")), None);
+        assert_eq!(SavedRun::parse(&good.edited("\"id\":\"1\"", "\"id\":\"\"")), None);
+        let long = SavedRun::parse(&good.edited("Mine", &"x".repeat(5_000))).unwrap();
         assert_eq!(long.name.len(), NAME_MAX);
     }
 

@@ -4,6 +4,7 @@ use crate::samples::{GOVECTOR, OTLP, STALE_READ_HISTORY, WRITE_SKEW};
 use switchyard_diagram::{
     JudgedRecording, Language, LogSelection, Options, Recording, Severity, View, read, read_with,
 };
+use switchyard_support::Edited as _;
 
 /// Formats each message as `from@sent>to@arrived`.
 fn messages(recording: &Recording) -> Vec<String> {
@@ -106,7 +107,7 @@ fn a_retried_call_is_sent_twice_and_answered_once() {
 
 #[test]
 fn a_call_that_outlasts_its_run_has_no_reply() {
-    let text = RETRIED_CALL.replace("[]", r#"[{"key": "switchyard.unfinished"}]"#);
+    let text = RETRIED_CALL.edited("[]", r#"[{"key": "switchyard.unfinished"}]"#);
     assert_eq!(messages(&read(&text).unwrap()), ["web@0>db@1", "web@5>db@5"]);
 }
 

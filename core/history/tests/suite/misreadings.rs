@@ -7,12 +7,13 @@ use switchyard_history::{
     ConsistencyCheck, History, Holds, Model, ParsedHistory, WorkBudget, judge, read,
     read_with_skipped_lines,
 };
+use switchyard_support::Edited as _;
 
 fn judged(history: &History) -> Holds {
     judge(history, &ConsistencyCheck::default_for(history)).expect("a verdict").holds
 }
 
-fn holds(text: &str) -> Holds {
+pub fn holds(text: &str) -> Holds {
     judged(&read(text).unwrap_or_else(|error| panic!("{error}: {text}")))
 }
 
@@ -146,7 +147,7 @@ fn a_lag_is_measured_in_the_times_of_the_file_even_if_two_are_equal() {
         [Finding::Stale { read: 2, missed: 1, versions: 1, behind: 6_000 }]
     );
 
-    let untimed = read_with_skipped_lines(&text.replace(":time 300", "")).unwrap();
+    let untimed = read_with_skipped_lines(&text.edited(":time 300", "")).unwrap();
     assert_eq!(untimed.with_file_times().unwrap_err().place.line, 4);
 }
 
@@ -241,7 +242,7 @@ fn an_ok_with_false_is_a_refusal() {
 fn a_write_carries_the_token_of_the_lock_that_guards_its_resource() {
     for resource in ["a", "file"] {
         let table = |rows: &str| {
-            format!("client,operation,key,value,called,answered\n{}", rows.replace('R', resource))
+            format!("client,operation,key,value,called,answered\n{}", rows.edited("R", resource))
         };
 
         // The low token of the other lock does not replace B's token 11.

@@ -90,6 +90,7 @@ fn normalise_newlines(text: Cow<'_, str>) -> Cow<'_, str> {
 #[cfg(test)]
 mod tests {
     use super::decode;
+    use switchyard_support::Edited as _;
 
     #[test]
     fn every_encoding_decodes_to_the_same_text() {
@@ -105,7 +106,7 @@ mod tests {
             encode_utf16(u16::to_le_bytes, ""),
             encode_utf16(u16::to_be_bytes, ""),
             b"a: Zo\xeb\nb: 1\n".to_vec(),
-            text.replace('\n', "\r").into_bytes(),
+            text.edited("\n", "\r").into_bytes(),
         ];
         for bytes in encodings {
             assert_eq!(decode(&bytes).unwrap(), text, "{bytes:x?}");

@@ -7,6 +7,7 @@ use super::{builtin_scenario, final_metrics, parse_scenario, solve_case};
 use serde_json::json;
 use switchyard::race;
 use switchyard::scenario::Scenario;
+use switchyard_support::Edited as _;
 use switchyard_support::scope::quick_or_full;
 
 #[track_caller]
@@ -167,7 +168,7 @@ fn swim_suspects_after_e_over_e_minus_1_periods_at_a_constant_load() {
             (1..=crashed).map(|node| format!("{{at: 1s, crash: w{node}}}")).collect();
         let scenario = parse_scenario(&format!(
             "{}\nscript: [{}]",
-            fault_free.replace("20.1s", "10s"),
+            fault_free.edited("20.1s", "10s"),
             script.join(", ")
         ));
         let seeds = 600 / crashed;

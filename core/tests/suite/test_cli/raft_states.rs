@@ -3,6 +3,7 @@
 use super::{EXAMPLES_DIR, Folder, assert_output};
 use std::fs;
 use std::process::Command;
+use switchyard_support::Edited as _;
 
 const CORRECT: &str = include_str!("../../../checkers/laboratory/tests/nodes/correct.js");
 const HOST: &str =
@@ -12,9 +13,8 @@ const FLAGS: &str = "-w lin-kv --node-count 3 --concurrency 2n --time-limit 6 --
 
 /// Returns the command that tests the correct node after the replacement of `old` by `new`.
 fn command(folder: &Folder, [old, new]: [&str; 2], flags: &str) -> Command {
-    assert!(CORRECT.contains(old), "{old}");
     let handlers = folder.0.join("raft.js");
-    fs::write(&handlers, CORRECT.replace(old, new)).unwrap();
+    fs::write(&handlers, CORRECT.edited(old, new)).unwrap();
 
     let mut command = folder.test_command(HOST, &format!("{FLAGS} {flags}"));
     command.arg("--").arg(handlers);

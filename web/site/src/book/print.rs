@@ -70,6 +70,7 @@ fn strip_elements(page: &str, name: &str, attribute: &str) -> String {
 #[cfg(test)]
 mod tests {
     use super::*;
+    use switchyard_support::Edited as _;
 
     #[test]
     fn strip_elements_removes_nested_content() {
@@ -96,6 +97,6 @@ mod tests {
     fn dedup_run_links_changes_figures_but_not_code_samples() {
         let page = "<switchyard-figure scenario=\"v2.1.a\" views=\"stage\">x</switchyard-figure><switchyard-figure exercise=\"log\"></switchyard-figure>\
             <code>&lt;switchyard-figure scenario=\"log\" views=\"stage\"&gt;</code>";
-        assert_eq!(dedup_run_links(page), page.replace(" scenario=\"v2.1.a\"", ""));
+        assert_eq!(dedup_run_links(page), page.edited(" scenario=\"v2.1.a\"", ""));
     }
 }

@@ -135,6 +135,7 @@ fn mask_inline_code(line: &str, hide: &mut impl FnMut(String) -> String) -> Stri
 mod tests {
     use super::*;
     use crate::learn::lessons_folder;
+    use switchyard_support::Edited as _;
 
     #[test]
     fn a_lesson_can_end_in_a_brief() {
@@ -152,6 +153,6 @@ mod tests {
             ```html\n<switchyard-figure scenario=\"x\"></switchyard-figure>\n```\n\n`<switchyard-figure scenario=\"x\">`\n";
         let runs = RunCache::new(lessons_folder().join("scenarios"));
         let filled = expand_chapter("a", text, &runs, Lang::En).unwrap();
-        assert_eq!(filled, text.replace("{{convoy-fcfs: makespan s}}", "30\u{a0}s"));
+        assert_eq!(filled, text.edited("{{convoy-fcfs: makespan s}}", "30\u{a0}s"));
     }
 }

@@ -9,6 +9,7 @@ use switchyard_api::scenario::Call;
 use switchyard_api::session::Session;
 use switchyard_api::system::TierKind;
 use switchyard_api::world::World;
+use switchyard_support::Edited as _;
 
 pub(super) fn apply_edit(config: &RunConfig, edit: &Edit) -> Result<RunConfig, library::OpenError> {
     edit.apply(config.clone(), &TieredSystem::from_config(config.clone()))
@@ -162,7 +163,7 @@ fn renaming_a_class_renames_the_keys_that_refer_to_it() {
     let config = RunConfig::parse(LOOK_ASIDE).unwrap();
     for (source, old) in [(0, "web"), (1, "cache")] {
         let renamed = apply_edit(&config, &Edit::Rename(source, "new".to_owned())).unwrap();
-        let expected = LOOK_ASIDE.replace(old, "new").replace("new: {capacity", "cache: {capacity");
+        let expected = LOOK_ASIDE.edited(old, "new").replace("new: {capacity", "cache: {capacity");
         assert_eq!(renamed, RunConfig::parse(&expected).unwrap());
     }
 }
@@ -190,7 +191,7 @@ nodes: [{name: db, count: 2}]
 workload: [{class: db, nodes: [db], arrivals: {poisson: {rate: 1}}, service: {fixed: 1ms}}]
 script: [{at: 1s, cut: {from: db1, to: db2}}, {at: 1s, partition: [[db1], [db2]]}]";
     let config = RunConfig::parse(text).unwrap();
-    let expected = RunConfig::parse(&text.replace("db", "store")).unwrap();
+    let expected = RunConfig::parse(&text.edited("db", "store")).unwrap();
 
     let renamed = apply_edit(&config, &Edit::Rename(0, "store".to_owned())).unwrap();
     assert_eq!(renamed.scenario.script, expected.scenario.script);

@@ -127,10 +127,11 @@ fn is_object_of(value: &Value, is_valid: fn(&Value) -> bool) -> bool {
 mod tests {
     use super::*;
     use serde_json::json;
+    use switchyard_support::Edited as _;
 
     #[test]
     fn only_integers_beyond_64_bits_are_quoted() {
-        let long = |line: &str| line.replace('N', "18446744073709551616");
+        let long = |line: &str| line.edited("N", "18446744073709551616");
         assert_eq!(
             quote_long_integers(&long(r#"["\" N \\",N,-N,0.N,-7,"é\n",N]"#)),
             long(r#"["\" N \\","N","-N",0.N,-7,"é\n","N"]"#)

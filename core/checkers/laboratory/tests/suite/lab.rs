@@ -6,6 +6,7 @@ use switchyard_base::policy::Family as _;
 use switchyard_consensus::Consensus;
 use switchyard_diagram::{JudgedRecording, Language, Recording, Severity};
 use switchyard_laboratory::{Counterexample, Exploration, LabInput, SearchLimits, builtins};
+use switchyard_support::Edited as _;
 
 fn open(text: &str) -> LabInput {
     LabInput::open(text).unwrap()
@@ -95,7 +96,7 @@ fn hunt_finds_and_names_paxos_bugs_from_default_settings() {
         assert!(verdict.contains(mistake), "{found:?}");
         assert!(found.storyboard.iter().any(|line| line.en.contains(state)), "{found:?}");
         assert!(violated_property(&found.text).is_some(), "{found:?}");
-        assert!(violated_property(&found.text.replace(mistake, "none")).is_none(), "{found:?}");
+        assert!(violated_property(&found.text.edited(mistake, "none")).is_none(), "{found:?}");
     }
 }
 
@@ -299,7 +300,7 @@ fn every_order_of_one_campaign_is_visited_in_each_protocol() {
         let text = format!(
             "{{version: 1, schedule: {{control: {{{key}: {{nodes: 2}}}}, at_most: {{campaigns: 1}}}}}}"
         );
-        let text = if key == "primary_backup" { text.replace("nodes: 2", "") } else { text };
+        let text = if key == "primary_backup" { text.edited("nodes: 2", "") } else { text };
         let found = explore(&open(&text));
         let mut invariants = found.properties.iter().filter(|outcome| outcome.expect == "always");
         assert!(found.complete, "{key}: {found:?}");

@@ -8,6 +8,7 @@ use switchyard_questions::periodic::{
     Analysis, Bar, Outcome, PastedTasks, Policy, Task, UNIT, WorstCase, has_periods, hyperperiod,
     in_units,
 };
+use switchyard_support::Edited as _;
 
 fn read(text: &str, policy: Policy) -> Reading {
     let rows = PastedTasks::read(text, Lang::En).rows;
@@ -412,7 +413,7 @@ fn blanks_separate_headings_as_commas_do() {
         "任务,周期,执行时间\n1,5,1\n2,8,2",
         "Task,Execution,Period\nA,1,5\nB,2,8",
     ] {
-        let spaced = PastedTasks::read(&table.replace(',', " "), Lang::En);
+        let spaced = PastedTasks::read(&table.edited(",", " "), Lang::En);
         assert_eq!(spaced, PastedTasks::read(table, Lang::En), "{table}");
         assert_eq!(spaced.rows[0][1..3], ["5", "1"], "{table}");
     }

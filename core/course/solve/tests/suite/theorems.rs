@@ -11,6 +11,7 @@ use switchyard_base::clock::Time;
 use switchyard_base::ids::TaskId;
 use switchyard_scenario::Scenario;
 use switchyard_solve::solve;
+use switchyard_support::Edited as _;
 use switchyard_trace::trace::{Event, EventKind, Trace};
 use switchyard_world::world::World;
 
@@ -321,7 +322,7 @@ workload:
 
     let mut win_counts = Vec::new();
     for seed in 0..5 {
-        let scenario = Scenario::parse(&text.replace("SEED", &seed.to_string())).unwrap();
+        let scenario = Scenario::parse(&text.edited("SEED", &seed.to_string())).unwrap();
         let mut world = World::new(&scenario).unwrap();
         let mut trace = Trace::new(100_000);
         world.run(Time(1_000_000_000), &mut trace);

@@ -3,6 +3,7 @@
 
 use switchyard_scenario::{Step, from_text};
 use switchyard_session::exercise::{Assignment, puzzle};
+use switchyard_support::Edited as _;
 use switchyard_teaching::class::{CodeVerdict, GradedClass};
 use switchyard_teaching::markup::Lang;
 
@@ -262,8 +263,8 @@ fn a_copied_code_does_not_count_however_the_ids_are_formatted() {
         for header in ["Name\tID\tCode\n", ""] {
             let text = format!(
                 "{header}A\t{}\t{code}\nB\t{}\t{code}",
-                id.replace('#', "1"),
-                id.replace('#', "2")
+                id.edited("#", "1"),
+                id.edited("#", "2")
             );
             let verdicts: Vec<_> =
                 grade_class(&text, &[]).entries().iter().map(|entry| entry.verdict).collect();
@@ -283,7 +284,7 @@ fn a_code_has_no_score_if_its_id_may_be_a_classmates() {
         ("A,,$\nB,,$", "A,, B,,"),
         ("A,,$\nB,,", "A,1,1 B,0,0"),
     ] {
-        let class = grade_class(&format!("Name,ID,Code\n{}", rows.replace('$', &code)), &[]);
+        let class = grade_class(&format!("Name,ID,Code\n{}", rows.edited("$", &code)), &[]);
         assert_eq!(gradebook_rows(&class), expected, "{rows}");
     }
 }
@@ -305,8 +306,7 @@ fn an_id_that_equals_a_classmates_canvas_number_is_no_proof_of_copying() {
 
 #[test]
 fn a_code_with_a_damaged_exercise_name_has_no_score() {
-    let text =
-        format!("A @L\nB {}\nC {}", LOG_CODE.replace(".log.", ".Log."), &ELECTION_CODE[..40]);
+    let text = format!("A @L\nB {}\nC {}", LOG_CODE.edited(".log.", ".Log."), &ELECTION_CODE[..40]);
     assert_eq!(gradebook_rows(&grade_class(&text, &[])), "A,1,1 B,, C,0,0");
 }
 

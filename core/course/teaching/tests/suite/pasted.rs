@@ -1,5 +1,6 @@
 //! Time units and I/O devices in a pasted table of jobs.
 
+use switchyard_support::Edited as _;
 use switchyard_teaching::jobs::table::{self, PastedTable, TimeUnit};
 
 #[test]
@@ -68,7 +69,7 @@ fn every_unit_keeps_its_numbers() {
             "Job,Arrival,Burst,Absolute deadline\nA,0,12@,40@\nB,3@,2.5@ (1@) 4@,50@",
             "Job,Arrival (@),Burst (@),Absolute deadline (@)\nA,0,12,40\nB,3,2.5 (1) 4,50",
         ] {
-            let text = text.replace('@', unit);
+            let text = text.edited("@", unit);
             let pasted = PastedTable::read(&text, TimeUnit::AsWritten);
             assert_eq!(pasted.to_text(), "A\t0\t12\t\t40\nB\t3\t2.5 (1) 4\t\t50\n", "{text}");
             assert_eq!(pasted.notes.len(), 1, "{text}: {:?}", pasted.notes);

@@ -2,6 +2,7 @@
 
 use std::collections::BTreeSet;
 use switchyard_history::clocks::Execution;
+use switchyard_support::Edited as _;
 use switchyard_teaching::homework::{Homework, HomeworkOptions};
 use switchyard_teaching::timestamps::practice::{TimestampAttempt, TimestampPractice};
 use switchyard_teaching::timestamps::{TimestampOptions, TimestampReport};
@@ -89,7 +90,7 @@ fn a_seed_keeps_its_sheets() {
 
 #[test]
 fn notes_reach_the_page_the_homework_and_a_refusal() {
-    let events = EVENTS.replace("a b", "send9 b");
+    let events = EVENTS.edited("a b", "send9 b");
     let expected = "line 1: send9 is read as a local event";
     assert!(homework(&events, 1).unwrap().notes()[0].starts_with(expected));
     assert!(homework(&events, 0).unwrap_err().contains(expected));

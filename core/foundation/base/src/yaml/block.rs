@@ -225,6 +225,7 @@ fn simple_value(text: &str) -> Option<Value<'_>> {
 mod tests {
     use super::*;
     use crate::rng::Rng;
+    use switchyard_support::Edited as _;
 
     const SAMPLE: &str = "\
 kind: List
@@ -266,7 +267,7 @@ last:
     #[test]
     fn values_and_positions_match_the_full_parser() {
         assert!(check_fast_path(SAMPLE));
-        assert!(check_fast_path(&SAMPLE.replace('\n', "\r\n")));
+        assert!(check_fast_path(&SAMPLE.edited("\n", "\r\n")));
         let pieces: Vec<_> =
             "; ;  ;\n;\n  ;\r;\t;-;- ;:;: ;#; #;';\";\\;|;>+;&a ;*a;!!str ;? ;[;];{;,;é;\0;b: 1;---;...;<<"
                 .split(';')

@@ -3,6 +3,7 @@
 use switchyard_base::clock::{Duration, Time};
 use switchyard_import::open;
 use switchyard_scenario::{Binding, Io, Scenario};
+use switchyard_support::Edited as _;
 
 #[track_caller]
 fn assert_error(name: &str, bytes: &[u8], expected: &str) {
@@ -64,7 +65,7 @@ fn a_log_becomes_one_machine_and_a_class_for_each_queue() {
 #[test]
 fn the_time_that_a_job_asked_for_is_its_estimate() {
     let with_estimate =
-        LOG.replace("1   0 -1 100  8 -1 2048 -1 -1", "1   0 -1 100  8 -1 2048 -1 600");
+        LOG.edited("1   0 -1 100  8 -1 2048 -1 -1", "1   0 -1 100  8 -1 2048 -1 600");
     let scenario = open("toy.swf", with_estimate.as_bytes()).unwrap().scenario;
     assert_eq!(scenario.policies.predict.key(), "estimate");
     let estimates = scenario.workload.iter().map(|source| source.tasks[0].estimate);
@@ -166,7 +167,7 @@ fn a_table_becomes_classes_of_tasks() {
     let nodes: Vec<_> =
         scenario.nodes.iter().map(|node| (node.region.as_deref(), node.cpu)).collect();
     assert_eq!(nodes, [(Some("eu"), 2.0), (Some("us"), 2.0)]);
-    let semicolons = open("tasks", TABLE.replace(',', ";").as_bytes()).unwrap().scenario;
+    let semicolons = open("tasks", TABLE.edited(",", ";").as_bytes()).unwrap().scenario;
     assert_eq!(semicolons.workload[0].tasks.len(), 2);
 }
 

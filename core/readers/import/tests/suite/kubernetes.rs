@@ -5,6 +5,7 @@ use std::fmt::Write;
 use switchyard_base::clock::Duration;
 use switchyard_import::{Imported, open};
 use switchyard_scenario::{EvictionDelay, Portion, Scenario, ServiceKind, Unsatisfied};
+use switchyard_support::Edited as _;
 
 fn import_manifest(text: &str) -> Imported {
     let imported =
@@ -144,7 +145,7 @@ fn anti_affinity_gets_enough_machines() {
         assert_placement(&deployment("db", 5, &anti_affinity(topology)), "db: w1 w2 w3 w4 w5\n");
     }
     let ports = deployment("proxy", 4, "")
-        .replace("image: x", "image: x, ports: [{containerPort: 80, hostPort: 80}]");
+        .edited("image: x", "image: x, ports: [{containerPort: 80, hostPort: 80}]");
     assert_placement(&ports, "proxy: w1 w2 w3 w4\n");
     let affinity = "affinity: {podAffinity: {requiredDuringSchedulingIgnoredDuringExecution: [{topologyKey: kubernetes.io/hostname, labelSelector: {matchLabels: {app: cache}}}]}}, ";
     assert_placement_and_note(
@@ -227,7 +228,7 @@ fn templates_in_string_data_are_accepted() {
 #[test]
 fn objects_are_found_wherever_a_file_has_them() {
     let pod = "{\"apiVersion\": \"v1\", \"kind\": \"Pod\", \"metadata\": {\"name\": \"a\"}, \"spec\": {\"containers\": [{\"image\": \"x\"}]}}";
-    let without_kind = pod.replace("\"apiVersion\": \"v1\", \"kind\": \"Pod\", ", "");
+    let without_kind = pod.edited("\"apiVersion\": \"v1\", \"kind\": \"Pod\", ", "");
     for text in [
         pod.to_owned(),
         format!("[\n{pod}\n]"),
@@ -350,7 +351,7 @@ fn a_suspended_job_has_no_pods_and_gets_a_note() {
     assert_placement_and_note(&manifest("TFJob", &roles), "a-worker: \n", "a-worker is suspended");
 
     // A JobSet supplies the restart policy that a plain Job must specify.
-    let without_policy = pod.replace("restartPolicy: Never, ", "");
+    let without_policy = pod.edited("restartPolicy: Never, ", "");
     let jobs = format!("replicatedJobs: [{{name: b, template: {{spec: {{{without_policy}}}}}}}]");
     assert_placement(&manifest("JobSet", &jobs), "a-b: done\n");
     assert_placement_and_note(
@@ -382,9 +383,8 @@ fn null_fields_count_as_absent() {
 fn a_limit_range_supplies_default_requests() {
     let range = "apiVersion: v1\nkind: LimitRange\nmetadata: {name: r}\nspec:\n  limits:\n  - {type: Pod, max: {cpu: '8'}}\n  - {type: Container, default: {cpu: 500m}, defaultRequest: {cpu: 100m}, max: {memory: 1Gi}}\n---\n";
     let explicit = deployment("said", 1, "")
-        .replace("image: x", "image: x, resources: {limits: {cpu: 50m, memory: 64Mi}}");
-    let elsewhere =
-        deployment("far", 1, "").replace("{name: far}", "{name: far, namespace: other}");
+        .edited("image: x", "image: x, resources: {limits: {cpu: 50m, memory: 64Mi}}");
+    let elsewhere = deployment("far", 1, "").edited("{name: far}", "{name: far, namespace: other}");
     let scenario =
         import_manifest(&(deployment("web", 1, "") + &explicit + &elsewhere + range)).scenario;
     let amounts = |name| {
@@ -451,7 +451,7 @@ fn an_autoscaler_without_behavior_gets_a_note_on_upstreams_rule() {
 #[test]
 fn generated_machines_have_the_requested_gpus() {
     let gpu = deployment("cuda", 6, "")
-        .replace("image: x", "image: x, resources: {limits: {nvidia.com/gpu: 2}}");
+        .edited("image: x", "image: x, resources: {limits: {nvidia.com/gpu: 2}}");
     let Imported { scenario, ignored: notes } = import_manifest(&gpu);
     assert_eq!(
         find_service(&scenario, "cuda").requests.extended,
@@ -507,8 +507,8 @@ fn defaults_are_those_of_kubernetes() {
 fn selectors_respect_namespaces() {
     let manifest = |name: &str, namespace: &str, spec: &str| {
         deployment(name, 1, spec)
-            .replace("metadata: {name:", &format!("metadata: {{namespace: {namespace}, name:"))
-            .replace(&format!("app: {name}"), "app: same")
+            .edited("metadata: {name:", &format!("metadata: {{namespace: {namespace}, name:"))
+            .edited(&format!("app: {name}"), "app: same")
     };
     let anti_affinity = |extra: &str| {
         format!(
@@ -708,7 +708,7 @@ fn a_class_that_never_preempts_waits() {
         )
     };
     let large =
-        |text: String| text.replace("image: x", "image: x, resources: {requests: {cpu: '3'}}");
+        |text: String| text.edited("image: x", "image: x, resources: {requests: {cpu: '3'}}");
     let run = |policy: &str| {
         let text = class(policy)
             + &large(deployment("low", 1, ""))
@@ -724,14 +724,14 @@ fn a_class_that_never_preempts_waits() {
 #[test]
 fn pod_capacity_and_cordons_are_respected() {
     let three_nodes =
-        node("a", "") + &node("b", "") + &node("c", "").replace("cpu: '4'", "cpu: '64', pods: '1'");
+        node("a", "") + &node("b", "") + &node("c", "").edited("cpu: '4'", "cpu: '64', pods: '1'");
     assert_placement(&(deployment("web", 3, "") + &three_nodes), "web: a b c\n");
-    let small_node = node("a", "").replace("cpu: '4'", "cpu: '4', pods: '2'");
+    let small_node = node("a", "").edited("cpu: '4'", "cpu: '4', pods: '2'");
     assert_placement(&(deployment("web", 3, "") + &small_node), "web: - a a\n");
     let agent = "apiVersion: apps/v1\nkind: DaemonSet\nmetadata: {name: agent}\nspec: {template: {metadata: {labels: {service: monitoring}}, spec: {containers: [{image: x}]}}}\n---\n";
     assert_placement(&(agent.to_owned() + &three_nodes), "agent: a b c\n");
     let cordoned = three_nodes
-        .replace("metadata: {name: b}\n", "metadata: {name: b}\nspec: {unschedulable: true}\n");
+        .edited("metadata: {name: b}\n", "metadata: {name: b}\nspec: {unschedulable: true}\n");
     assert_placement(&(deployment("web", 2, "") + &cordoned), "web: a c\n");
 }
 
@@ -744,7 +744,7 @@ fn images_may_have_long_names() {
         "0123456789abcdef".repeat(4)
     );
     assert_placement(
-        &deployment("web", 1, "").replace("image: x", &format!("image: '{image}'")),
+        &deployment("web", 1, "").edited("image: x", &format!("image: '{image}'")),
         "web: w1\n",
     );
 }
@@ -753,7 +753,7 @@ fn images_may_have_long_names() {
 #[test]
 fn readiness_probes_delay_readiness_and_liveness_probes_do_not() {
     let time = |probe: &str| {
-        let text = deployment("web", 1, "").replace("image: x", &format!("image: x, {probe}"));
+        let text = deployment("web", 1, "").edited("image: x", &format!("image: x, {probe}"));
         run_to_end(&import_manifest(&text).scenario).services[0].time_to_ready.unwrap()
     };
     let late =

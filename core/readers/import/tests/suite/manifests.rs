@@ -8,6 +8,7 @@ use switchyard_scenario::{
     Amounts, Condition, Operator, Portion, RestartPolicy, Scenario, ServiceKind, ServiceSpec,
     TaintEffect, TolerationOperator, Unsatisfied,
 };
+use switchyard_support::Edited as _;
 use switchyard_world::view::View;
 use switchyard_world::world::World;
 
@@ -668,7 +669,7 @@ fn a_workflow_becomes_a_graph_of_tasks() {
 
 #[test]
 fn a_bad_workflow_is_refused() {
-    let replaced = |from: &str, to: &str| WORKFLOW.replace(from, to);
+    let replaced = |from: &str, to: &str| WORKFLOW.edited(from, to);
     assert_error(
         "w.json",
         &replaced("[\"b\", \"c\"]", "[\"z\"]"),

@@ -2,6 +2,7 @@
 
 use switchyard_import::open;
 use switchyard_scenario::Scenario;
+use switchyard_support::Edited as _;
 
 /// One small file of each format, with a letter beyond ASCII in each.
 const FILES: [(&str, &str); 7] = [
@@ -42,8 +43,8 @@ fn the_encoding_and_the_line_ends_of_a_file_make_no_difference() {
             utf16(text, u16::to_le_bytes),
             utf16(text, u16::to_be_bytes),
             text.chars().map(|ch| u8::try_from(u32::from(ch)).unwrap()).collect(),
-            text.replace('\n', "\r\n").into_bytes(),
-            text.replace('\n', "\r").into_bytes(),
+            text.edited("\n", "\r\n").into_bytes(),
+            text.edited("\n", "\r").into_bytes(),
             text.trim_end().as_bytes().to_vec(),
             format!("\n\n{text}\n\n").into_bytes(),
             format!("{text}\u{1a}").into_bytes(),
@@ -67,17 +68,17 @@ fn yaml_is_read_as_people_write_it() {
                  work: 2s, cpu: 2}\npolicies:\n  queue: sjf\n  binding: late\n";
     let expected = Scenario::parse(plain).unwrap();
     let spellings = [
-        plain.replace("cpu: 4", "cpu: \"4\""),
-        plain.replace("cpu: 4", "cpu: 4.0"),
-        plain.replace("version: 1", "version: '1'"),
-        plain.replace("sjf", "SJF").replace("late", "Late"),
-        plain.replace("2s", "2 sec"),
-        plain.replace("2s", "2.000"),
-        plain.replace("  ", "\t"),
-        plain.replace("title: Two", "title:\u{a0}Two"),
+        plain.edited("cpu: 4", "cpu: \"4\""),
+        plain.edited("cpu: 4", "cpu: 4.0"),
+        plain.edited("version: 1", "version: '1'"),
+        plain.edited("sjf", "SJF").edited("late", "Late"),
+        plain.edited("2s", "2 sec"),
+        plain.edited("2s", "2.000"),
+        plain.edited("  ", "\t"),
+        plain.edited("title: Two", "title:\u{a0}Two"),
         format!("```yaml\n{plain}```"),
         // The closing bracket in the column of its key.
-        plain.replace(
+        plain.edited(
             "- {name: x, work: 2s, cpu: 2}",
             "- {\n        name: x,\n        work: 2s, cpu: 2\n      }",
         ),

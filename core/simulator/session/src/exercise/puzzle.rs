@@ -86,12 +86,13 @@ pub fn verify(text: &str) -> Result<&'static str, CodeError> {
 #[cfg(test)]
 mod tests {
     use super::*;
+    use switchyard_support::Edited as _;
 
     #[test]
     fn verify_accepts_only_the_unaltered_code_of_a_solution() {
         let solved = code("clocks", &[1, 2, 1]).unwrap();
         assert_eq!(verify(&solved), Ok("clocks"));
-        assert_eq!(verify(&solved.replace("clocks", "commit")), Err(CodeError::Changed));
+        assert_eq!(verify(&solved.edited("clocks", "commit")), Err(CodeError::Changed));
         assert_eq!(verify(&solved[..solved.len() - 1]), Err(CodeError::Changed));
         assert_eq!(verify("SY1.queues.AAAA"), Err(CodeError::Unknown("queues".to_owned())));
         assert_eq!(code("clocks", &[0, 0, 0]), None);

@@ -6,6 +6,7 @@ use switchyard_base::clock::Time;
 use switchyard_base::ids::{ContainerId, NodeId};
 use switchyard_scenario::Scenario;
 use switchyard_session::session::Session;
+use switchyard_support::Edited as _;
 use switchyard_trace::trace::{
     CandidateVerdict, Event, EventKind, ExitReason, Fingerprint, StopReason, Trace,
 };
@@ -76,8 +77,8 @@ fn services_start_when_their_dependency_conditions_are_met() {
 #[test]
 fn a_service_waits_for_ever_for_one_that_is_never_healthy() {
     let text = STACK
-        .replace("start: 4s", "start: 5000s")
-        .replace("start_period: 10s", "start_period: 1000s");
+        .edited("start: 4s", "start: 5000s")
+        .edited("start_period: 10s", "start_period: 1000s");
     let (world, trace) = run(&text);
     let view = world.view();
     assert_eq!(view.services[1].containers, 0);
@@ -101,7 +102,7 @@ fn a_service_waits_for_ever_for_one_that_is_never_healthy() {
 #[test]
 fn everything_is_stopped_in_reverse_and_started_again() {
     let script = "script: [{at: 20s, down: all}, {at: 40s, up: all}]\n";
-    let (world, trace) = run(&(STACK.replace("start: 4s", "start: 4s, stop: 2s") + script));
+    let (world, trace) = run(&(STACK.edited("start: 4s", "start: 4s, stop: 2s") + script));
     let stopped: Vec<_> = trace
         .iter()
         .filter_map(|event| match event.kind {
@@ -284,7 +285,7 @@ fn a_rolling_update_can_do_without_surge_or_without_a_gap() {
         ("surge: 0, unavailable: 100%", (10, 0)),
         ("surge: 100%, unavailable: 0", (20, 10)),
     ] {
-        let text = ROLLING.replace("health:", &format!("update: {{{update}}}, health:"));
+        let text = ROLLING.edited("health:", &format!("update: {{{update}}}, health:"));
         let (max_containers, min_ready, view) = max_containers_and_min_ready(&text, 10.0);
         assert_eq!((max_containers, min_ready), expected, "{update}");
         assert_eq!(view.services[0].ready, 10, "{update}");
@@ -294,8 +295,7 @@ fn a_rolling_update_can_do_without_surge_or_without_a_gap() {
 
 #[test]
 fn failing_update_stalls_and_can_be_rolled_back() {
-    let failing =
-        ROLLING.replace("image: web:2}}]", "image: web:2, fails: {after: {fixed: 1s}}}}]");
+    let failing = ROLLING.edited("image: web:2}}]", "image: web:2, fails: {after: {fixed: 1s}}}}]");
     let (_, min_ready, view) = max_containers_and_min_ready(&failing, 10.0);
     assert_eq!(min_ready, 8, "the old ones go on");
     assert_eq!(view.services[0].ready, 8, "the old ones go on");
@@ -304,7 +304,7 @@ fn failing_update_stalls_and_can_be_rolled_back() {
         "three more than ten, and two in the place of old ones"
     );
     let rolled_back =
-        failing.replace("}}}}]", "}}}}, {at: 30s, update: {service: web, image: web:1}}]");
+        failing.edited("}}}}]", "}}}}, {at: 30s, update: {service: web, image: web:1}}]");
     let (_, min_ready, view) = max_containers_and_min_ready(&rolled_back, 10.0);
     assert_eq!(min_ready, 8);
     assert_eq!(view.services[0].ready, 10);
@@ -482,7 +482,7 @@ script: [{at: 10s, drain: w1}, {at: 40s, uncordon: w1}]
 
 #[test]
 fn a_drain_moves_containers_as_far_as_the_budget_allows() {
-    let (world, trace) = run(&DRAIN.replace("BUDGET", "{max_unavailable: 1}"));
+    let (world, trace) = run(&DRAIN.edited("BUDGET", "{max_unavailable: 1}"));
     let view = world.view();
     assert_eq!(view.services[0].ready, 3);
     assert_eq!(view.container_tally.evicted, 1);
@@ -498,7 +498,7 @@ fn a_drain_moves_containers_as_far_as_the_budget_allows() {
 
 #[test]
 fn a_drain_is_blocked_when_nothing_may_be_taken_away() {
-    let (world, trace) = run(&DRAIN.replace("BUDGET", "{min_available: 67%}"));
+    let (world, trace) = run(&DRAIN.edited("BUDGET", "{min_available: 67%}"));
     let blocked: Vec<_> = trace
         .iter()
         .filter_map(|event| match event.kind {
@@ -520,9 +520,9 @@ fn a_drain_is_blocked_when_nothing_may_be_taken_away() {
 #[test]
 fn a_drain_goes_on_as_containers_become_ready_elsewhere() {
     let text = DRAIN
-        .replace("BUDGET", "{min_available: 2}")
-        .replace("count: 3", "count: 2")
-        .replace("40s", "50s");
+        .edited("BUDGET", "{min_available: 2}")
+        .edited("count: 3", "count: 2")
+        .edited("40s", "50s");
     let (world, trace) = run(&text);
     let evicted = event_times(&trace, |kind| {
         matches!(kind, EventKind::ContainerStopping { reason: StopReason::Evicted, .. })
@@ -722,7 +722,7 @@ fn recording_and_cloning_do_not_change_the_run() {
 #[test]
 fn a_session_goes_back_over_an_update() {
     let mut session =
-        Session::new(scenario(&ROLLING.replace("script:", "notes: []\nscript:"))).unwrap();
+        Session::new(scenario(&ROLLING.edited("script:", "notes: []\nscript:"))).unwrap();
     session.seek(Time(11_000_000));
     let before = session.view();
     session.seek(Time(40_000_000));

@@ -9,6 +9,7 @@ use switchyard_base::rng::Rng;
 use switchyard_consensus::raft::Why;
 use switchyard_scenario::{All, Impair, Input, MembershipMethod, Step};
 use switchyard_session::session::Session;
+use switchyard_support::Edited as _;
 use switchyard_trace::trace::{DropReason, Event, EventKind, Fingerprint, Trace};
 use switchyard_world::world::World;
 
@@ -23,7 +24,7 @@ workload: [{arrivals: {deterministic: {every: 100ms}}, service: {fixed: 300ms}, 
 ";
 
 fn scenario_yaml(nodes: u8, script: &str) -> String {
-    format!("{}{script}", SCENARIO_TEMPLATE.replace("NODES", &nodes.to_string()))
+    format!("{}{script}", SCENARIO_TEMPLATE.edited("NODES", &nodes.to_string()))
 }
 
 /// Asserts that no task was completed twice, and returns the number of completed tasks.
@@ -164,8 +165,8 @@ fn random_fault_script(seed: u64, nodes: u8) -> Vec<Step> {
 fn run_with_faults(seed: u64, binding: &str, extra_task_keys: &str) -> BTreeMap<&'static str, u64> {
     let nodes = if seed.is_multiple_of(2) { 3 } else { 5 };
     let text = scenario_yaml(nodes, "")
-        .replace("balance: round_robin", &format!("balance: round_robin, binding: {binding}"));
-    let text = text.replace("limit: 50", &format!("limit: 50{extra_task_keys}"));
+        .edited("balance: round_robin", &format!("balance: round_robin, binding: {binding}"));
+    let text = text.edited("limit: 50", &format!("limit: 50{extra_task_keys}"));
     let mut scenario = parse_scenario(&text);
     scenario.seed = seed;
     scenario.script = random_fault_script(seed, nodes);
@@ -322,7 +323,7 @@ script: [{{at: 10ms, timeout: n1}}, {{at: 4s, crash: {down}}}]
 fn mean_wait_is_independent_of_which_follower_is_down() {
     let wait = |down| {
         let text = with_crashed_follower(down, 0, [5, 15], 20)
-            .replace(", election_timeout_min: 500ms, election_timeout_max: 1s", "");
+            .edited(", election_timeout_min: 500ms, election_timeout_max: 1s", "");
         let (world, _) = run_traced(&text);
         world.metrics().all.wait.mean
     };
@@ -373,7 +374,7 @@ fn the_gateway_does_not_go_on_asking_a_node_that_is_down() {
     let mean = |down| {
         let (_, trace) = run_traced(
             &with_crashed_follower(down, 3, [50, 110], 20)
-                .replace("election_timeout_min", "heartbeat: 200ms, election_timeout_min"),
+                .edited("election_timeout_min", "heartbeat: 200ms, election_timeout_min"),
         );
         let mut arrived = BTreeMap::new();
         let mut waits = Vec::new();

@@ -9,6 +9,7 @@ use switchyard_session::exercise::{
     Assignment, CodeError, EXERCISES, Exercise, RuleViolation, code, exercise, find_by_scenario,
     verify,
 };
+use switchyard_support::Edited as _;
 
 fn inputs(text: &str) -> Vec<Step> {
     from_text(text).expect("a solution is a list of inputs")
@@ -68,8 +69,8 @@ fn refused_code_has_a_reason() {
     let cases = [
         (String::new(), "is not a completion code"),
         ("SY9.election.AAAA".to_owned(), "is not a completion code"),
-        (good.replace("election", "elections"), "there is no exercise"),
-        (good.replace("election", "partition"), "characters of the code were changed"),
+        (good.edited("election", "elections"), "there is no exercise"),
+        (good.edited("election", "partition"), "characters of the code were changed"),
         (good[..good.len() - 1].to_owned(), "characters of the code were changed"),
         ("SY1.election.".to_owned(), "characters of the code were changed"),
     ];
@@ -107,12 +108,12 @@ fn custom_exercise_codes_stay_valid_in_links_and_after_rewording() {
     let equivalents = [
         "e1.eNotzkEKwjAQheGrhLeuBQU3ha68gjspEtIJCaYTyUypUnp3E3A588PH26FWXhhwK1aC0UAmkZ2p9OggjtiWmGv2sYieKJHTmLk1UgwPrKwxjVfB1GGx3_ZyTWp35Peq8lzsB8O5A_Fc844tEFfRZdaSU5-9j47EjObS2GbgvuX_DMExHT_M_DbA".to_owned(),
         format!("https://example.org/play/?exercise={}#v2.1.a", custom.link()),
-        CUSTOM_EXERCISE.replace("Two", "2"),
+        CUSTOM_EXERCISE.edited("Two", "2"),
     ];
     for equivalent in equivalents {
         assert!(Assignment::parse(&equivalent).unwrap().verify(&codes[0]).is_ok(), "{equivalent}");
     }
-    let harder = Assignment::parse(&CUSTOM_EXERCISE.replace("= 2", "= 3")).unwrap();
+    let harder = Assignment::parse(&CUSTOM_EXERCISE.edited("= 2", "= 3")).unwrap();
     assert!(matches!(harder.verify(&codes[0]), Err(CodeError::Unknown(_))));
     assert!(verify(&codes[0]).is_err());
 }
@@ -130,12 +131,12 @@ fn the_run_answers_a_prediction() {
 #[test]
 fn invalid_exercise_has_a_reason() {
     let cases = [
-        (CUSTOM_EXERCISE.replace("[crash]", "[explode]"), "may names \"explode\""),
-        (CUSTOM_EXERCISE.replace("say:", "sya:"), "line 6"),
-        (CUSTOM_EXERCISE.replace("inputs_max: 1", "inputs_max: 999"), "at most 32"),
-        (CUSTOM_EXERCISE.replace("may: [crash]\n", ""), "expected a goal with may"),
-        (CUSTOM_EXERCISE.replace("control.offices = 2", "n9 leads"), "n9"),
-        (CUSTOM_EXERCISE.replace("until=5s", "until=100h"), "let it end earlier"),
+        (CUSTOM_EXERCISE.edited("[crash]", "[explode]"), "may names \"explode\""),
+        (CUSTOM_EXERCISE.edited("say:", "sya:"), "line 6"),
+        (CUSTOM_EXERCISE.edited("inputs_max: 1", "inputs_max: 999"), "at most 32"),
+        (CUSTOM_EXERCISE.edited("may: [crash]\n", ""), "expected a goal with may"),
+        (CUSTOM_EXERCISE.edited("control.offices = 2", "n9 leads"), "n9"),
+        (CUSTOM_EXERCISE.edited("until=5s", "until=100h"), "let it end earlier"),
         ("e1.AAAA".to_owned(), "cut or changed"),
         ("elections".to_owned(), "there is no exercise"),
     ];

@@ -6,6 +6,7 @@ use switchyard_base::clock::Time;
 use switchyard_base::ids::{NodeId, TaskId};
 use switchyard_scenario::Scenario;
 use switchyard_session::session::Session;
+use switchyard_support::Edited as _;
 use switchyard_trace::trace::{CandidateId, CandidateVerdict, EventKind, StopReason, Trace};
 use switchyard_world::view::{ContainerStatus, FunnelView};
 use switchyard_world::world::World;
@@ -236,7 +237,7 @@ fn higher_priority_container_is_placed_once_its_victims_have_stopped() {
 #[test]
 fn no_preemption_for_equal_priority_or_if_the_container_still_would_not_fit() {
     for other in ["priority: 0, requests: {cpu: 2}", "priority: 10, requests: {cpu: 3}"] {
-        let (_, trace) = run(&URGENT.replace("requests: {cpu: 2}, priority: 10", other));
+        let (_, trace) = run(&URGENT.edited("requests: {cpu: 2}, priority: 10", other));
         let stopping =
             trace.iter().filter(|event| matches!(event.kind, EventKind::ContainerStopping { .. }));
         assert_eq!(stopping.count(), 0, "{other}");
@@ -245,7 +246,7 @@ fn no_preemption_for_equal_priority_or_if_the_container_still_would_not_fit() {
 
 #[test]
 fn preemption_prefers_victims_whose_disruption_budget_allows_it() {
-    let (_, trace) = run(&URGENT.replace("{name: batch, replicas: 4,", "{name: kept, replicas: 2, requests: {cpu: 1}, budget: {min_available: 2}, node_selector: {kubernetes.io/hostname: a}}\n- {name: batch, replicas: 2,"));
+    let (_, trace) = run(&URGENT.edited("{name: batch, replicas: 4,", "{name: kept, replicas: 2, requests: {cpu: 1}, budget: {min_available: 2}, node_selector: {kubernetes.io/hostname: a}}\n- {name: batch, replicas: 2,"));
     let preempted = trace.iter().filter_map(|event| match event.kind {
         EventKind::ContainerStopping { container, reason: StopReason::Preempted } => {
             Some(container.0)
@@ -324,7 +325,7 @@ policies: {binding: late, place: kube}
 
 #[test]
 fn only_the_last_thousand_funnels_are_kept() {
-    let (world, trace) = run(&TASKS.replace("until: 60s", "until: 20m"));
+    let (world, trace) = run(&TASKS.edited("until: 60s", "until: 20m"));
     let assigned =
         trace.iter().filter(|event| matches!(event.kind, EventKind::TaskAssigned { .. }));
     let assigned: Vec<_> = assigned.map(|event| event.seq).collect();

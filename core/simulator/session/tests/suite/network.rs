@@ -7,6 +7,7 @@ use switchyard_base::clock::{Duration, Time};
 use switchyard_base::ids::{ReplicaId, Seq};
 use switchyard_scenario::{Impair, Input, Scenario, Slow};
 use switchyard_session::session::Session;
+use switchyard_support::Edited as _;
 use switchyard_trace::trace::{DropReason, Event, EventKind, MessageKind, Site, Trace};
 use switchyard_world::view::Health;
 use switchyard_world::world::World;
@@ -96,7 +97,7 @@ fn a_leader_that_is_too_slow_is_replaced_and_comes_back_as_a_follower() {
 
 #[test]
 fn full_inbox_drops_messages() {
-    let text = THREE_REPLICAS.replace("nodes: 3}", "nodes: 3, heartbeat: 1ms}");
+    let text = THREE_REPLICAS.edited("nodes: 3}", "nodes: 3, heartbeat: 1ms}");
     let (world, trace) = run(&format!("{text}  - {{at: 1s, pause: n2}}\n"));
     assert_eq!(world.view().control[1].unread, 1_024);
     let full = drop_events(&trace, DropReason::Full);
@@ -109,7 +110,7 @@ fn full_inbox_drops_messages() {
 
 #[test]
 fn a_node_whose_disk_is_too_far_behind_reads_no_more_until_it_has_caught_up() {
-    let text = THREE_REPLICAS.replace("nodes: 3}", "nodes: 3, heartbeat: 1ms}");
+    let text = THREE_REPLICAS.edited("nodes: 3}", "nodes: 3, heartbeat: 1ms}");
     let full = "  - {at: 2s, fill_disk: n3}\n  - {at: 2001ms, transfer: n2}\n";
     let (world, _) = run(&format!("{text}{full}"));
     let view = world.view();
@@ -126,7 +127,7 @@ fn a_node_whose_disk_is_too_far_behind_reads_no_more_until_it_has_caught_up() {
 
 #[test]
 fn link_holds_a_bounded_number_of_messages() {
-    let text = THREE_REPLICAS.replace("nodes: 3}", "nodes: 3, heartbeat: 1ms}");
+    let text = THREE_REPLICAS.edited("nodes: 3}", "nodes: 3, heartbeat: 1ms}");
     let (_, trace) =
         run(&format!("{text}  - {{at: 1s, impair: {{from: n1, to: all, delay: 1h}}}}\n"));
     let n1 = Site::Control(ReplicaId(0));
@@ -174,7 +175,7 @@ fn run_ends_even_if_a_link_stays_cut() {
         ["isolate: w1", "impair: {from: w1, to: control, loss: 1}", "cut: {from: control, to: w1}"]
     {
         for detect in [", detect: {heartbeat: 100ms, timeout: 450ms}", ""] {
-            let text = TWO_WORKERS.replace(", detect: {heartbeat: 100ms, timeout: 450ms}", detect);
+            let text = TWO_WORKERS.edited(", detect: {heartbeat: 100ms, timeout: 450ms}", detect);
             let mut world =
                 World::new(&parse_scenario(&format!("{text}script: [{{at: 1s, {cut}}}]\n")))
                     .unwrap();

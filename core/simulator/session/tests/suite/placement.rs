@@ -5,6 +5,7 @@ use switchyard_base::clock::Time;
 use switchyard_base::policy::Family;
 use switchyard_policies::place::Place;
 use switchyard_scenario::Scenario;
+use switchyard_support::Edited as _;
 use switchyard_trace::trace::{
     CandidateId, CandidateVerdict, DecisionReason, EventKind, Rule, Trace,
 };
@@ -109,7 +110,7 @@ fn decision_records_feasible_nodes_and_their_scores() {
 /// beat), and how many of those were proved optimal.
 fn count_bounded_and_proved_decisions(policy: &str) -> (u32, u32) {
     let scenario = switchyard_session::builtin::scenario("widths-linear-relaxation").unwrap();
-    let text = serde_json::to_string(&scenario).unwrap().replace("linear_relaxation", policy);
+    let text = serde_json::to_string(&scenario).unwrap().edited("linear_relaxation", policy);
     let (_, trace) = run(&text);
 
     let mut seen = 0;

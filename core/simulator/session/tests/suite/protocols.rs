@@ -7,6 +7,7 @@ use switchyard_consensus::{Consensus, ControlPolicy, Reason as _, profile};
 use switchyard_scenario::Scenario;
 use switchyard_session::builtin;
 use switchyard_session::race::{lanes, settings_from_protocols};
+use switchyard_support::Edited as _;
 use switchyard_trace::trace::{DecisionCandidate, Event, EventKind, Invariant, Sink};
 use switchyard_world::expect;
 use switchyard_world::view::{ProbeMetrics, View};
@@ -131,7 +132,7 @@ fn cost_per_command_matches_the_protocol_comparison_table() {
             "compare: {probe: 40ms}",
             "",
         );
-        let probe = run(&Scenario::parse(&text.replace("until: 3s", "until: 40s")).unwrap())
+        let probe = run(&Scenario::parse(&text.edited("until: 3s", "until: 40s")).unwrap())
             .0
             .metrics
             .probe

@@ -5,6 +5,7 @@ use switchyard_base::clock::{Duration, Time};
 use switchyard_base::rng::Rng;
 use switchyard_scenario::{Input, Scenario, Slow};
 use switchyard_session::session::Session;
+use switchyard_support::Edited as _;
 use switchyard_world::view::{Outcome, Span, TaskPhase};
 
 const SCENARIO: &str = "
@@ -29,8 +30,8 @@ fn scenario() -> Scenario {
 
 /// Returns `SCENARIO` with the queue policy `queue` and with tasks that do I/O.
 fn with_io(queue: &str) -> Scenario {
-    let text = SCENARIO.replace("queue: srtf", &format!("queue: {queue}"));
-    Scenario::parse(&text.replace("class: web", "class: web\n    io: {every: 120ms, length: 80ms}"))
+    let text = SCENARIO.edited("queue: srtf", &format!("queue: {queue}"));
+    Scenario::parse(&text.edited("class: web", "class: web\n    io: {every: 120ms, length: 80ms}"))
         .unwrap()
 }
 

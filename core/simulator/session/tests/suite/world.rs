@@ -5,6 +5,7 @@ use switchyard_base::clock::{Duration, Time};
 use switchyard_base::ids::TaskId;
 use switchyard_scenario::Scenario;
 use switchyard_session::builtin;
+use switchyard_support::Edited as _;
 use switchyard_trace::trace::{EventKind, Fingerprint, RequeueReason, Trace};
 use switchyard_world::world::World;
 
@@ -133,12 +134,12 @@ workload:
 ";
 
 fn random_scenario(queue: &str, binding: &str) -> String {
-    RANDOM_SCENARIO.replace("QUEUE", queue).replace("BINDING", binding)
+    RANDOM_SCENARIO.edited("QUEUE", queue).edited("BINDING", binding)
 }
 
 /// Adds I/O to the tasks of the scenario `text`.
 fn with_io(text: &str) -> String {
-    text.replace("    memory: 1\n", "    memory: 1\n    io: {every: 130ms, length: 70ms}\n")
+    text.edited("    memory: 1\n", "    memory: 1\n    io: {every: 130ms, length: 70ms}\n")
 }
 
 const DISCIPLINES: [&str; 14] = [
@@ -248,8 +249,7 @@ fn the_tasks_of_a_lost_node_are_done_elsewhere_exactly_once() {
 /// because they were reassigned.
 #[test]
 fn node_wrongly_declared_dead_is_fenced() {
-    let text =
-        CRASH_SCENARIO.replace("crash: w1", "pause: w1").replace("restart: w1", "resume: w1");
+    let text = CRASH_SCENARIO.edited("crash: w1", "pause: w1").edited("restart: w1", "resume: w1");
     let (world, trace) = run_traced(&text);
     let tally = world.tally();
     assert_eq!(tally.completed, 40);
@@ -266,7 +266,7 @@ fn lost_messages_lose_no_task() {
     for seed in 0..20 {
         let text = format!(
             "{}\nseed: {seed}\n",
-            CRASH_SCENARIO.replace(
+            CRASH_SCENARIO.edited(
                 "network: {latency: {fixed: 5ms}}",
                 "network: {latency: {exponential: {mean: 20ms}}, loss: 0.2}"
             )
@@ -347,14 +347,14 @@ workload:
       - {name: B, work: 6s}
 ";
     for binding in ["early", "late"] {
-        let (world, trace) = run_traced(&text.replace("BINDING", binding));
+        let (world, trace) = run_traced(&text.edited("BINDING", binding));
         assert_eq!(
             gantt(&trace),
             [(0, 0, 2), (1, 2, 6), (0, 6, 8), (1, 8, 10), (0, 11, 12)],
             "{binding}"
         );
 
-        let mut halfway = World::new(&parse_scenario(&text.replace("BINDING", binding))).unwrap();
+        let mut halfway = World::new(&parse_scenario(&text.edited("BINDING", binding))).unwrap();
         halfway.run(Time(3_000_000), &mut ());
         let detail = halfway.task_detail(TaskId(0)).unwrap();
         assert_eq!(detail.blocked, Some(Time(5_000_000)), "{binding}");

@@ -1,6 +1,7 @@
 //! Tests of the reservations of batch jobs, and of the shares of their queues.
 
 use crate::measurements::{assert_metric, assert_variants, measure};
+use switchyard_support::Edited as _;
 
 /// At 76 s, the first task has done 304 s of work, and the second 71 s.
 #[test]
@@ -176,8 +177,8 @@ batch:
 fn jobs_do_not_delay_a_waiting_task() {
     let metric = "classes.wide.response.max";
     let queues = ["fcfs", "easy", "conservative", "drf", "lottery"];
-    assert_variants(&WAITING_TASK.replace("fcfs", "VARIANT"), &queues, metric, 3.0);
-    let scenario = WAITING_TASK.replace("backfill", "VARIANT");
+    assert_variants(&WAITING_TASK.edited("fcfs", "VARIANT"), &queues, metric, 3.0);
+    let scenario = WAITING_TASK.edited("backfill", "VARIANT");
     let admissions = ["backfill", "strict", "skip", "one_by_one"];
     assert_variants(&scenario, &admissions, metric, 3.0);
     assert_variants(&scenario, &admissions, "jobs.long.wait", 7.0);
@@ -186,7 +187,7 @@ fn jobs_do_not_delay_a_waiting_task() {
 #[test]
 fn a_short_job_fills_the_gap_before_a_waiting_task_unless_the_order_is_strict() {
     assert_metric(WAITING_TASK, "jobs.short.wait", 0.0);
-    assert_metric(&WAITING_TASK.replace("backfill", "strict"), "jobs.short.wait", 7.0);
+    assert_metric(&WAITING_TASK.edited("backfill", "strict"), "jobs.short.wait", 7.0);
 }
 
 /// The task waits for the large node, which has an idle processor. The job reclaims the small one.
@@ -226,10 +227,9 @@ fn a_gang_keeps_its_turn_behind_the_container_of_a_job() {
 #[test]
 fn no_job_waits_for_a_container_that_may_never_end() {
     let variants = ["strict", "backfill"];
-    let service = GANG_BEHIND_CONTAINER.replace("kind: job, work: 5s, ", "");
+    let service = GANG_BEHIND_CONTAINER.edited("kind: job, work: 5s, ", "");
     assert_variants(&service, &variants, "jobs.later.wait", 0.0);
-    let failing =
-        GANG_BEHIND_CONTAINER.replace("work: 5s", "work: 5s, fails: {after: {fixed: 3s}}");
+    let failing = GANG_BEHIND_CONTAINER.edited("work: 5s", "work: 5s, fails: {after: {fixed: 3s}}");
     assert_variants(&failing, &variants, "jobs.later.wait", 1.0);
 }
 
@@ -286,7 +286,7 @@ batch:
     - {name: jc, queue: c, arrival: 2s, stages: [{tasks: 1, service: {fixed: 600s}}]}";
     assert_variants(scenario, &["true"], "jobs.jc.wait", 0.0);
     assert_variants(scenario, &["false"], "jobs.gang.wait", 499.0);
-    let same_queue = scenario.replace("queue: c", "queue: a");
+    let same_queue = scenario.edited("queue: c", "queue: a");
     assert_variants(&same_queue, &["true"], "jobs.gang.wait", 499.0);
 }
 

@@ -4,6 +4,7 @@
 use std::collections::BTreeMap;
 use switchyard_base::clock::Time;
 use switchyard_scenario::Scenario;
+use switchyard_support::Edited as _;
 use switchyard_trace::trace::{EventKind, Trace};
 use switchyard_world::view::{ContainerStatus, View};
 use switchyard_world::world::World;
@@ -150,7 +151,7 @@ fn a_daemon_has_one_container_on_each_node_that_takes_it() {
     for (setting, ready) in
         [("tolerations: [{operator: exists}]", 3), ("node_selector: {disk: ssd}", 1)]
     {
-        let (world, _) = run(&DAEMON.replace("eviction_delay: 0", setting));
+        let (world, _) = run(&DAEMON.edited("eviction_delay: 0", setting));
         assert_eq!(world.view().services[0].desired, ready, "{setting}");
         assert_eq!(world.view().services[0].ready, ready, "{setting}");
     }

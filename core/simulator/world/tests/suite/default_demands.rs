@@ -2,6 +2,7 @@
 
 use switchyard_base::clock::Time;
 use switchyard_scenario::Scenario;
+use switchyard_support::Edited as _;
 use switchyard_world::view::View;
 use switchyard_world::world::World;
 
@@ -32,6 +33,6 @@ workload: [{class: small, cpu: 0.25, tasks: [{work: 1s}]}]
 script: [{at: 1s, submit: {class: small, count: 2, work: 1s}}]";
     assert_eq!(run(text).tally.completed, 3);
 
-    let error = Scenario::parse(&text.replace("count: 2", "cpu: 0.75")).unwrap_err();
+    let error = Scenario::parse(&text.edited("count: 2", "cpu: 0.75")).unwrap_err();
     assert!(error.to_string().contains("no node can ever hold 0.75"), "{error}");
 }

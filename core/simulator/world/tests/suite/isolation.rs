@@ -1,6 +1,7 @@
 //! Faults of all links of a node, when that node gains peers later.
 
 use crate::measurements::{assert_metric, assert_variants};
+use switchyard_support::Edited as _;
 
 /// A database that is cut off, and a caller that is added at 2 s.
 const ADDED_CALLER: &str = "until: 6s
@@ -22,7 +23,7 @@ fn an_added_node_cannot_reach_a_node_that_is_cut_off_from_all() {
 
 #[test]
 fn a_healed_isolation_does_not_spread() {
-    let scenario = ADDED_CALLER.replace("VARIANT", "isolate: db}, {at: 0s, heal: all");
+    let scenario = ADDED_CALLER.edited("VARIANT", "isolate: db}, {at: 0s, heal: all");
     assert_metric(&scenario, "clients.failed", 0.0);
 }
 

@@ -4,6 +4,7 @@
 
 use switchyard_base::clock::Time;
 use switchyard_scenario::{Input, Scenario};
+use switchyard_support::Edited as _;
 use switchyard_trace::trace::Fingerprint;
 use switchyard_world::world::World;
 
@@ -40,7 +41,7 @@ fn step_with_a_label_applies_to_every_matching_worker() {
         ("", "impair: {from: X, to: all, loss: 0.5}"),
     ] {
         let [label, first, second] =
-            ["rack=r1", "a1", "a2"].map(|name| format!("{{at: 2s, {}}}", step.replace('X', name)));
+            ["rack=r1", "a1", "a2"].map(|name| format!("{{at: 2s, {}}}", step.edited("X", name)));
         let by_label = fingerprint(&format!("{before}{label}"));
         assert_eq!(by_label, fingerprint(&format!("{before}{first}, {second}")), "{step}");
         assert_ne!(by_label, fingerprint(before), "{step}");

@@ -5,6 +5,7 @@ use std::collections::BTreeSet;
 use switchyard_base::clock::Time;
 use switchyard_base::ids::ReplicaId;
 use switchyard_scenario::Scenario;
+use switchyard_support::Edited as _;
 use switchyard_trace::trace::{EventKind, Invariant, Trace, Violation};
 use switchyard_world::world::World;
 
@@ -71,7 +72,7 @@ fn a_lost_entry_elects_a_leader_without_what_was_committed() {
     // The two lost writes are the task's submission and its assignment. The vote in term 1 is older
     // and survives.
     let text = between_two_majorities("1s", "2")
-        .replace("timeout: n3}", "timeout: n3}\n  - {at: 1100ms, timeout: n3}");
+        .edited("timeout: n3}", "timeout: n3}\n  - {at: 1100ms, timeout: n3}");
     let (world, _) = run(&text);
     let Violation { invariant, replica, term, index } = world.violation().unwrap();
     assert_eq!(invariant, Invariant::LeaderCompleteness);

@@ -2,6 +2,7 @@
 
 use switchyard_base::clock::Time;
 use switchyard_scenario::RunConfig;
+use switchyard_support::Edited as _;
 use switchyard_world::expect::measured_value;
 use switchyard_world::world::World;
 
@@ -26,6 +27,6 @@ pub fn assert_metric(scenario: &str, metric: &str, expected: f64) {
 /// Checks `metric` with each of the `variants` in place of the word `VARIANT`.
 pub fn assert_variants(scenario: &str, variants: &[&str], metric: &str, expected: f64) {
     for variant in variants {
-        assert_metric(&scenario.replace("VARIANT", variant), metric, expected);
+        assert_metric(&scenario.edited("VARIANT", variant), metric, expected);
     }
 }

@@ -5,6 +5,7 @@
 use switchyard_base::clock::Time;
 use switchyard_consensus::Reason as _;
 use switchyard_scenario::Scenario;
+use switchyard_support::Edited as _;
 use switchyard_trace::trace::{DecisionCandidate, Event, EventKind, Invariant, Sink};
 use switchyard_world::progress::Cause;
 use switchyard_world::view::View;
@@ -62,7 +63,7 @@ fn count_events(text: &str, matches: fn(&EventKind) -> bool) -> u64 {
 fn a_distant_follower_catches_up_under_load() {
     let fixed = include_str!("recovery/snapshot-begins-anew.yaml");
     let jittery =
-        fixed.replace("network: {", "network: {latency: {uniform: {low: 1ms, high: 3ms}}, ");
+        fixed.edited("network: {", "network: {latency: {uniform: {low: 1ms, high: 3ms}}, ");
     for text in [fixed, &jittery] {
         let view = final_view(text);
         let lag = view.control_tally.entries - view.control[2].replica.commit_index.0;
@@ -80,8 +81,8 @@ fn entries_that_a_backup_has_lost_are_sent_again() {
     // The disk loses a few entries, the whole state, or even the view.
     for (start, writes) in [("1s", 4), ("0s", 19), ("0s", 20), ("0s", 21), ("0s", 100)] {
         let text = include_str!("recovery/backup-lost-entries.yaml")
-            .replace("at: 1s", &format!("at: {start}"));
-        let text = text.replace("writes: 4", &format!("writes: {writes}"));
+            .edited("at: 1s", &format!("at: {start}"));
+        let text = text.edited("writes: 4", &format!("writes: {writes}"));
         assert!(longest_outage(&text) < 1.0, "{text}");
     }
 }
@@ -147,8 +148,8 @@ fn entry_is_not_applied_before_its_write_is_durable() {
 fn a_busy_disk_deposes_no_leader() {
     for protocol in MAJORITY_PROTOCOLS.into_iter().chain(["primary_backup"]) {
         let text = with_protocol(protocol, include_str!("recovery/pings-behind-the-disk.yaml"));
-        let text = text.replace("sync:", "snapshot_entries: 20, sync:")
-            + "script: [{at: 0s, timeout: n1}]";
+        let text =
+            text.edited("sync:", "snapshot_entries: 20, sync:") + "script: [{at: 0s, timeout: n1}]";
         // A primary serves alone in the first view, and with its backup in the second.
         let expected = if protocol == "primary_backup" { 2 } else { 1 };
         let leaders_elected = final_view(&text).control_tally.offices;
@@ -159,7 +160,7 @@ fn a_busy_disk_deposes_no_leader() {
 #[test]
 fn a_busy_disk_causes_no_extra_snapshots() {
     let text = with_protocol("zab", include_str!("recovery/pings-behind-the-disk.yaml"))
-        .replace("sync:", "snapshot_entries: 500, sync:");
+        .edited("sync:", "snapshot_entries: 500, sync:");
     let snapshots = count_events(
         &text,
         |kind| matches!(kind, EventKind::Protocol { note: protocol_event } if protocol_event.key() == "Compacted"),
@@ -247,7 +248,7 @@ fn the_placement_of_a_superseded_leader_is_not_applied() {
 fn a_primary_survives_the_loss_of_two_backups_at_any_moment() {
     for millis in (2_000..2_040).step_by(5) {
         let text = include_str!("recovery/two-backups-crash.yaml")
-            .replace("2005ms", &format!("{millis}ms"));
+            .edited("2005ms", &format!("{millis}ms"));
         assert!(longest_outage(&text) < 1.0, "{millis} ms");
     }
 }
@@ -321,7 +322,7 @@ fn an_idle_zab_keeps_its_leader_on_a_slow_link() {
 fn zab_passes_over_a_candidate_that_hears_nothing() {
     for settle in ["20ms", "200ms", "400ms"] {
         for seed in 1..=8 {
-            let text = include_str!("recovery/zab-deaf-candidate.yaml").replace("200ms", settle);
+            let text = include_str!("recovery/zab-deaf-candidate.yaml").edited("200ms", settle);
             let tally = final_view(&format!("seed: {seed}\n{text}")).control_tally;
             assert!(tally.leaderless_us < 3_000_000, "settle {settle}, seed {seed}: {tally:?}");
         }

@@ -5,6 +5,7 @@ use switchyard_base::clock::Time;
 use switchyard_base::policy::Family;
 use switchyard_policies::predict::Predict;
 use switchyard_scenario::Scenario;
+use switchyard_support::Edited as _;
 use switchyard_trace::trace::{EventKind, Fingerprint, Trace};
 use switchyard_world::view::View;
 use switchyard_world::world::World;
@@ -101,11 +102,11 @@ workload:
       - {work: 1s, estimate: 1m}
       - {work: 3s}
 ";
-    let order = |predict: &str| starts(&run(&jobs.replace("PREDICT", predict)).1);
+    let order = |predict: &str| starts(&run(&jobs.edited("PREDICT", predict)).1);
     assert_eq!(order("exact"), [(0, 1), (1, 2), (4, 0)]);
     assert_eq!(order("estimate"), [(0, 0), (20, 2), (23, 1)], "who says nothing is known");
     assert_eq!(order("{estimate: {factor: 100}}"), [(0, 2), (3, 0), (23, 1)]);
-    let (view, _) = run(&jobs.replace("PREDICT", "estimate"));
+    let (view, _) = run(&jobs.edited("PREDICT", "estimate"));
     assert!((view.metrics.prediction_error - (18.0 + 59.0) / 3.0).abs() < 1e-9);
 }
 
@@ -121,7 +122,7 @@ workload:
       - {arrival: 200ms, work: 1s, estimate: 1s}
 ";
     let last_assigned_node = |predict: &str| {
-        let (_, trace) = run(&jobs.replace("PREDICT", predict));
+        let (_, trace) = run(&jobs.edited("PREDICT", predict));
         let mut newest = trace.iter().collect::<Vec<_>>().into_iter().rev();
         newest.find_map(|event| match event.kind {
             EventKind::TaskAssigned { node, .. } => Some(node.0),
@@ -163,7 +164,7 @@ fn predictors_survive_policy_switches_and_leader_changes() {
             "binding: late, queue: sjf, predict: {}, detect: {{heartbeat: 500ms, timeout: 2s}}",
             predictor.key
         );
-        let text = two_class_scenario(&policies).replace("nodes: [", &format!("{control}nodes: ["))
+        let text = two_class_scenario(&policies).edited("nodes: [", &format!("{control}nodes: ["))
             + "script:\n  - {at: 30s, crash: leader}\n";
         let (view, _) = run(&text);
         assert_eq!(view.tally.completed, 260, "{}", predictor.key);

@@ -157,6 +157,7 @@ impl ClocksSpec {
 #[cfg(test)]
 mod tests {
     use super::*;
+    use switchyard_support::Edited as _;
 
     #[test]
     fn receive_merges_clocks_and_lost_messages_create_no_ordering() {
@@ -170,7 +171,7 @@ mod tests {
         assert!(!facts["c before e"]);
         assert_eq!(headline.en, "c and e are concurrent.");
         for (clock, carried) in [("lamport", "t = 2"), ("vector", "V = (2,0)")] {
-            assert_eq!(run(&text.replace("both", clock)).unwrap().0.messages[0].label, carried);
+            assert_eq!(run(&text.edited("both", clock)).unwrap().0.messages[0].label, carried);
         }
     }
 }

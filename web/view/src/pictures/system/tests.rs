@@ -11,6 +11,7 @@ use switchyard_api::scenario::RunConfig;
 use switchyard_api::scenario::model::Model;
 use switchyard_api::subject::PictureKind;
 use switchyard_diagram::svg::Area;
+use switchyard_support::Edited as _;
 
 /// One tier that takes 10 ms for each request, and 80 ms from 3 s to 5 s.
 const ONE_TIER: &str = "version: 1
@@ -115,7 +116,7 @@ workload:
 #[test]
 fn the_summary_has_the_p99_of_the_goal() {
     let hanging =
-        ONE_TIER.replace("1s}", "1h}").replace("script: [", "script: [{at: 7950ms, pause: web}, ");
+        ONE_TIER.edited("1s}", "1h}").edited("script: [", "script: [{at: 7950ms, pause: web}, ");
     let summary = run_summary(&system_at(player(&hanging), 0).run, Lang::En).unwrap();
     assert!(summary.contains("p99 latency of 1.9"), "{summary}");
 }

@@ -4,6 +4,7 @@ use super::{CORRECT, Edit, edit, failure, test};
 use std::collections::BTreeMap;
 use switchyard_laboratory::external::Checker;
 use switchyard_own_raft::{CodeError, Program, Rule, Stage};
+use switchyard_support::Edited as _;
 
 fn broken_rule(edits: &[Edit]) -> Rule {
     failure(test(&edit(CORRECT, edits), Stage::Persistence, 200)).rule
@@ -60,7 +61,7 @@ fn a_node_that_elects_itself_fails() {
 
 #[test]
 fn a_node_that_sends_nothing_fails() {
-    let silent = CORRECT.replace("send(", "ignore(") + "function ignore() {}";
+    let silent = CORRECT.edited("send(", "ignore(") + "function ignore() {}";
     assert_eq!(failure(test(&silent, Stage::Election, 200)).rule, Rule::Progress);
 }
 

@@ -3,6 +3,7 @@
 use super::{run, summary_text};
 use switchyard_base::clock::Time;
 use switchyard_laboratory::LabInput;
+use switchyard_support::Edited as _;
 use switchyard_world::progress::Cause;
 
 /// A scenario with one worker and one task, which arrives at 5 s.
@@ -74,9 +75,9 @@ fn a_run_that_is_cut_off_is_not_stuck() {
 policies: {detect: {heartbeat: 100ms, timeout: 250ms}}";
     let isolated_worker = "policies: {detect: {heartbeat: 1s, timeout: 2s}}\nscript: [{at: 1s, isolate: w1}, {at: 5.1s, heal: all}]";
     let cases = [
-        (Cause::FalseAlarm, ONE_TASK_SCENARIO.replace("1m", "5.5s") + isolated_worker),
-        (Cause::InProgress, ONE_TASK_SCENARIO.replace("1m", "6s")),
-        (Cause::InProgress, ONE_TASK_SCENARIO.replace("work: 2s", "work: 1h") + "control: raft"),
+        (Cause::FalseAlarm, ONE_TASK_SCENARIO.edited("1m", "5.5s") + isolated_worker),
+        (Cause::InProgress, ONE_TASK_SCENARIO.edited("1m", "6s")),
+        (Cause::InProgress, ONE_TASK_SCENARIO.edited("work: 2s", "work: 1h") + "control: raft"),
         (Cause::Overload, load(20, "")),
         (Cause::Abandoned, load(20, "policies: {client: {timeout: 200ms}}")),
         (Cause::Restarted, restarts.to_owned()),

@@ -4,6 +4,7 @@
 use super::{Edit, cluster, file, joined_text, list_file, node, object, pod};
 use serde_json::json;
 use switchyard_kubernetes::{EXAMPLE, File, Snapshot, is_dump};
+use switchyard_support::Edited as _;
 
 /// A node and a pod as `kubectl` prints them, including fields that the analysis ignores.
 const KUBECTL_ITEMS: &str = "\
@@ -41,7 +42,7 @@ const KUBECTL_ITEMS: &str = "\
 /// Returns a List with two header lines followed by `count` copies of [`KUBECTL_ITEMS`], each 29
 /// lines long.
 fn kubectl_list(count: usize) -> String {
-    let items: String = (0..count).map(|n| KUBECTL_ITEMS.replace("-N", &format!("-{n}"))).collect();
+    let items: String = (0..count).map(|n| KUBECTL_ITEMS.edited("-N", &format!("-{n}"))).collect();
     format!("apiVersion: v1\nitems:\n{items}kind: List\n")
 }
 
