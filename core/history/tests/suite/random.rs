@@ -1,6 +1,8 @@
 //! Seeded randomness and small histories for the tests that compare a checker with its definition.
 
-use switchyard_history::{Action, History, Model, Operation, Outcome, SourcePosition, Value};
+use switchyard_history::{
+    Action, History, Holds, Model, Operation, Outcome, SourcePosition, Value,
+};
 
 pub struct Rng(pub u64);
 
@@ -70,6 +72,13 @@ pub fn transitive_closure(before: &mut [Vec<bool>]) {
             before[from][to] |= before[from][via] && before[via][to];
         }
     }
+}
+
+/// Returns whether a verdict is `Yes`. Panics if it is `Unknown`, which is no violation.
+#[track_caller]
+pub fn is_satisfied(holds: Holds) -> bool {
+    assert_ne!(holds, Holds::Unknown);
+    holds == Holds::Yes
 }
 
 /// Counts of verdicts, so that a test can assert that both outcomes occurred.

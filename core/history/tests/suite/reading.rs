@@ -1,6 +1,7 @@
 //! Tests of the history parsers: all formats give the same operations, and invalid input gives an
 //! error with its position.
 
+use crate::misreadings::holds;
 use crate::random::Rng;
 use switchyard_history::{
     Consistency, ConsistencyCheck, Holds, Model, Value, describe, judge, read,
@@ -249,13 +250,13 @@ fn operations_on_one_line_are_distinguished_by_column() {
 #[test]
 fn a_drain_takes_every_item_in_order() {
     let filled = "0 :invoke :enqueue 1\n0 :ok :enqueue 1\n0 :invoke :enqueue 2\n0 :ok :enqueue 2\n1 :invoke :drain nil\n";
-    for (end, holds) in [
-        ("1 :ok :drain [1 2]", true),
-        ("1 :ok :drain [2 1]", false),
-        ("1 :ok :drain [1]", false),
-        ("0 :invoke :drain nil\n0 :ok :drain [1]\n1 :ok :drain [2]", true),
-        ("0 :invoke :drain nil\n0 :ok :drain [2]\n1 :ok :drain [1 2]", false),
+    for (end, expected) in [
+        ("1 :ok :drain [1 2]", Holds::Yes),
+        ("1 :ok :drain [2 1]", Holds::No),
+        ("1 :ok :drain [1]", Holds::No),
+        ("0 :invoke :drain nil\n0 :ok :drain [1]\n1 :ok :drain [2]", Holds::Yes),
+        ("0 :invoke :drain nil\n0 :ok :drain [2]\n1 :ok :drain [1 2]", Holds::No),
     ] {
-        assert_eq!(verdict_headline(&format!("{filled}{end}")) == "Linearizable.", holds, "{end}");
+        assert_eq!(holds(&format!("{filled}{end}")), expected, "{end}");
     }
 }

@@ -1,7 +1,9 @@
 //! Compares the isolation checker with brute force: executing the transactions in every order, each
 //! on every snapshot that the level allows.
 
-use crate::random::{Rng, VerdictCounts, history, ok_operation, permutations, transitive_closure};
+use crate::random::{
+    Rng, VerdictCounts, history, is_satisfied, ok_operation, permutations, transitive_closure,
+};
 use switchyard_history::transactions::{self, Isolation};
 use switchyard_history::verdict::{Anomaly, Finding};
 use switchyard_history::{
@@ -182,7 +184,7 @@ fn cycles_with_real_time_agree_with_the_linearizability_search() {
             order::linearizable(&history, WorkBudget::DEFAULT).unwrap().holds,
             "{history:?}"
         );
-        counts.record(verdict.holds == Holds::Yes);
+        counts.record(is_satisfied(verdict.holds));
 
         let mut steps = verdict.findings.iter().flat_map(Finding::real_time_edges);
         assert!(steps.all(|(earlier, later)| {
@@ -228,7 +230,7 @@ fn a_stale_read_in_a_long_history_is_named_with_the_write_that_it_misses() {
             let round = |key| [1, 2].map(|item| format!("[:{write} {key} {item}]"));
             serial_history((0..500).flat_map(round).chain([format!("[:r 3 {last}]")]))
         };
-        assert_ne!(verdict_under(&history_reading(fresh), "strict-serializable").holds, Holds::No);
+        assert_eq!(verdict_under(&history_reading(fresh), "strict-serializable").holds, Holds::Yes);
         let verdict = verdict_under(&history_reading(stale), "strict-serializable");
         assert_eq!(verdict.findings[0].elle_name().unwrap(), "G-single-realtime");
         assert_eq!(verdict.findings[0].real_time_edges(), [(7, 1_000)]);

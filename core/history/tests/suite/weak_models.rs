@@ -1,11 +1,13 @@
 //! Compares the checkers for causal consistency, session guarantees, staleness and fencing with
 //! brute-force evaluations of their definitions.
 
-use crate::random::{Rng, VerdictCounts, history, ok_operation, permutations, transitive_closure};
+use crate::random::{
+    Rng, VerdictCounts, history, is_satisfied, ok_operation, permutations, transitive_closure,
+};
 use switchyard_history::causal::{self, CausalVariant};
 use switchyard_history::session::{self, Guarantee, WriteOrder};
 use switchyard_history::{
-    Access, Action, History, Holds, Model, Operation, Value, WorkBudget, fencing, staleness,
+    Access, Action, History, Model, Operation, Value, WorkBudget, fencing, staleness,
 };
 
 /// Generates random reads and writes of two keys. A write's value is its index in the history.
@@ -113,7 +115,7 @@ fn causal_checker_agrees_with_the_definitions() {
     for _ in 0..2_500 {
         let history = random_history(&mut rng, 6, 2);
         let holds = |variant| {
-            causal::check(&history, variant, WorkBudget::DEFAULT).unwrap().holds == Holds::Yes
+            is_satisfied(causal::check(&history, variant, WorkBudget::DEFAULT).unwrap().holds)
         };
         let [weak, convergent, memory] =
             [CausalVariant::Weak, CausalVariant::Convergent, CausalVariant::Memory].map(holds);
@@ -202,9 +204,9 @@ fn session_checker_agrees_with_trying_every_write_set() {
         for (guarantees, counts) in
             Guarantee::ALL.chunks(1).chain([&Guarantee::ALL[..]]).zip(&mut counts)
         {
-            let holds =
-                session::check(&history, &order, guarantees, WorkBudget::DEFAULT).unwrap().holds
-                    == Holds::Yes;
+            let holds = is_satisfied(
+                session::check(&history, &order, guarantees, WorkBudget::DEFAULT).unwrap().holds,
+            );
             assert_eq!(
                 holds,
                 session_by_definition(&history, &order, guarantees),
@@ -237,7 +239,7 @@ fn orders_per_key_hold_exactly_if_some_interleaving_does() {
 
         for guarantees in Guarantee::ALL.chunks(1).chain([&Guarantee::ALL[..]]) {
             let holds_in = |order: WriteOrder| {
-                order.check(&history, guarantees, WorkBudget::DEFAULT).unwrap().holds == Holds::Yes
+                is_satisfied(order.check(&history, guarantees, WorkBudget::DEFAULT).unwrap().holds)
             };
             let holds = holds_in(WriteOrder::PerKey(order.clone()));
             let expected =
@@ -325,7 +327,7 @@ fn fencing_agrees_with_looking_at_every_pair() {
                 && (repeats || (first.precedes(second) && tokens[a] > tokens[b]))
         };
         let holds = !(0..7).any(|a| (0..7).any(|b| is_violation(a, b)));
-        assert_eq!(fencing::check(&history).unwrap().holds == Holds::Yes, holds, "{history:?}");
+        assert_eq!(is_satisfied(fencing::check(&history).unwrap().holds), holds, "{history:?}");
         counts.record(holds);
     }
 

@@ -1,6 +1,7 @@
 //! Tests of the files written for a workload run, including invalid and extreme values from nodes.
 
 use super::{check_script, history_from_script};
+use crate::random::is_satisfied;
 use serde_json::json;
 use switchyard_history::workload::{
     Entry, Kind, Options, Workload, check, history_edn, history_txt, results_edn,
@@ -106,7 +107,7 @@ fn report_is_printable_and_parsable_for_arbitrary_values() {
         for (name, workload) in Workload::ALL {
             let report = check(workload, &history, &Options::default());
             // `strict` is the verdict under stricter rules than Maelstrom's.
-            assert_eq!(report.strict == Holds::Yes, name == "echo" && shift == 0, "{name}");
+            assert_eq!(is_satisfied(report.strict), name == "echo" && shift == 0, "{name}");
             assert!(
                 report.findings.iter().all(|finding| !finding.sentence.contains(char::is_control)),
                 "{name}"

@@ -23,7 +23,8 @@ fn assert_all_rounds_succeed(store: &Store, kind: &str, seed: u64) {
         "{{version: 1, seed: {seed}, store: {}}}: {caption:?}",
         serde_json::to_string(store).unwrap()
     );
-    assert_ne!(caption.holds, Some(false), "{case}");
+    let has_history = !matches!(kind, "semaphore" | "barrier");
+    assert_eq!(caption.holds, has_history.then_some(true), "{case}");
 
     let expected = match kind {
         "lock" => "Grants of the lock: 8.",
