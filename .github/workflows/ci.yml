@@ -3,6 +3,8 @@ on:
   push:
     branches: [main]
   pull_request:
+  # published.yml starts this workflow when a release is published.
+  workflow_dispatch:
 concurrency:
   group: ci-${{ github.ref }}
   # A cancelled run saves no cache and publishes nothing, so a run on main always finishes. Only the newest push waits for it.
@@ -32,6 +34,7 @@ jobs:
           restore-keys: ci-${{ runner.os }}-${{ hashFiles('rust-toolchain.toml', 'Cargo.lock') }}-
       # Counts the instructions of policies: a test says when a cost grows faster than it has to.
       - run: sudo apt-get update && sudo apt-get install --yes valgrind
+      - run: .github/scripts/test-releases.sh
       - run: .ci/run
         # A first run on 2 cores takes over an hour. This limit is below the job's, which leaves time to save the cache.
         timeout-minutes: 150

@@ -1,5 +1,6 @@
-# Publishes the site with GitHub Pages. It takes one setting of the repository: Settings > Pages > Build and deployment >
-# Source has to be "GitHub Actions". Without it the job ends with "Not Found".
+# Publishes the site with GitHub Pages: main at the root, and each release under v/VERSION/. It takes one setting of the
+# repository: Settings > Pages > Build and deployment > Source has to be "GitHub Actions".
+# Without it the job ends with "Not Found".
 name: pages
 on:
   # ci.yml calls this workflow once the tests of main have passed.
@@ -33,8 +34,19 @@ jobs:
       - run: cargo xtask build
         env:
           SWITCHYARD_SITE_URL: ${{ steps.pages.outputs.base_url }}
+      - run: .github/scripts/releases.sh add dist
+        env:
+          GH_TOKEN: ${{ github.token }}
+          GH_REPO: ${{ github.repository }}
+          SITE_URL: ${{ steps.pages.outputs.base_url }}
+          RETIRED_RELEASES: ${{ vars.SWITCHYARD_RETIRED_RELEASES }}
       - uses: actions/upload-pages-artifact@v5
         with:
           path: dist
       - id: deployment
         uses: actions/deploy-pages@v5
+      - run: .github/scripts/releases.sh confirm dist
+        env:
+          GH_TOKEN: ${{ github.token }}
+          GH_REPO: ${{ github.repository }}
+          SITE_URL: ${{ steps.pages.outputs.base_url }}
