@@ -63,7 +63,8 @@ export async function missing(address) {
 /** The offline copy is of a version that can no longer be completed. */
 async function forget() {
   const registration = await navigator.serviceWorker.getRegistration();
-  if (!registration) return;
+  // A release below `v/` that has no worker yet finds the worker of the site around it.
+  if (registration?.scope !== new URL("./", import.meta.url).href) return;
   await registration.unregister();
   for (const name of await caches.keys()) if (name.startsWith(`switchyard ${registration.scope} `)) await caches.delete(name);
 }

@@ -33,6 +33,19 @@ async function offer(registration) {
   (await import("./version.js")).offer(() => new Promise(take));
 }
 
+// In a release below `v/`, `workers.ready` can give the worker of the site around it.
+/** @param {ServiceWorkerRegistration} registration @returns {Promise<ServiceWorker>} */
+function activeWorker(registration) {
+  return new Promise((resolve) => {
+    const check = () => {
+      if (registration.active) resolve(registration.active);
+      else (registration.installing ?? registration.waiting)?.addEventListener("statechange", check, { once: true });
+    };
+    registration.addEventListener("updatefound", check);
+    check();
+  });
+}
+
 async function start() {
   await rest();
   const registration = await workers.register(new URL("sw.js", import.meta.url), { updateViaCache: "none" });
@@ -47,7 +60,7 @@ async function start() {
     asked = Date.now();
     registration.update().catch(() => {});
   });
-  const { active } = await workers.ready;
+  const active = await activeWorker(registration);
   const hasProgram = () => document.querySelector("#playground, switchyard-figure[running]");
   // A program that has run is kept. After the small one, the playground waits until the line is idle.
   const keepProgram = () => active.postMessage({ keep: runsSmallProgram() ? "small" : "program" });

@@ -23,6 +23,12 @@ const coming = new Set();
 // The content of such a file never changes.
 const hashed = (path) => /-[0-9a-f]{16}[._]/.test(path);
 const addressOf = (path) => new URL(path, scope).href;
+/**
+ * Returns whether an address belongs to this copy of the site. Each release below `v/` is another copy with a worker of its own,
+ * but this worker controls a release's pages until that one is installed.
+ * @param {string} address
+ */
+const isOwn = (address) => address.startsWith(scope) && !address.startsWith(`${scope}v/`);
 const others = async () => (await caches.keys()).filter((name) => name.startsWith(NAME) && name !== own);
 
 // The host answered, but not with the file that was built.
@@ -61,9 +67,8 @@ const pathsOf = (groups) => groups.flatMap((group) => FILES[group].map(([path]) 
 
 // The path within the site. What follows a question mark is for the page; some hosts leave the ending of a page out of its address.
 function pathOf(address) {
-  const { origin, pathname } = new URL(address);
-  if (origin !== new URL(scope).origin || !pathname.startsWith(base)) return undefined;
-  const named = pathname.slice(base.length).replace(/(^|\/)$/, "$1index.html");
+  if (!isOwn(address)) return undefined;
+  const named = new URL(address).pathname.slice(base.length).replace(/(^|\/)$/, "$1index.html");
   return known.has(`${named}.html`) ? `${named}.html` : named;
 }
 
@@ -108,7 +113,7 @@ async function activate() {
   const old = await others();
   const all = await clients.matchAll({ includeUncontrolled: true });
   // Another tab may still run the version before, and need the rest of its program.
-  const needed = all.filter((client) => client.url.startsWith(scope)).length > 1 ? old.slice(-1) : [];
+  const needed = all.filter((client) => isOwn(client.url)).length > 1 ? old.slice(-1) : [];
   await Promise.all(old.filter((name) => !needed.includes(name)).map((name) => caches.delete(name)));
 }
 
@@ -134,6 +139,7 @@ function unkept() {
 addEventListener("install", (event) => event.waitUntil(installAndCountFailures()));
 addEventListener("activate", (event) => event.waitUntil(activate()));
 addEventListener("message", (event) => {
+  if (!isOwn(event.source.url)) return;
   // Only this site's pages can say so.
   if (event.data === "take over") skipWaiting();
   // Without a network or in the middle of a new version it is for the next time.
