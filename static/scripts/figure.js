@@ -22,6 +22,10 @@
 // This file is a module, which browsers take from another host only if that host sends Access-Control-Allow-Origin. The
 // build makes `embed.js` of it, the same as a plain script, for which no host has to send anything.
 const base = new URL("./", import.meta.url);
+// Returns the copy of the site that runs a figure. The first script of a page defines the element for all figures, but a snippet
+// that is pinned to a release must keep the copy that its own script names.
+/** @param {HTMLElement} figure */
+const siteOf = (figure) => new URL("./", figure.getRootNode().host?.closest("[data-switchyard]")?.querySelector("script[src$='/embed.js']")?.src ?? base);
 const passed = ["exercise", "story", "raft", "student", "solution", "views", "parts", "follow", "at", "autoplay", "speed", "controls", "theme", "language"];
 const PATIENCE = 20_000;
 const PIXELS = /^\s*\d+(\.\d+)?(px)?\s*$/;
@@ -246,10 +250,10 @@ class SwitchyardFigure extends HTMLElement {
       query.set("theme", this.#theme);
       if (this.#slide()) query.set("slide", "");
       if (this.hasAttribute("consistency")) query.set("consistency", this.getAttribute("consistency"));
-      return `${new URL("lab/", base)}?${query}#${encodeURIComponent(scenario)}`;
+      return `${new URL("lab/", siteOf(this))}?${query}#${encodeURIComponent(scenario)}`;
     }
     if (scenario) asked.set("scenario", scenario);
-    return `${new URL("embed/", base)}#${asked}`;
+    return `${new URL("embed/", siteOf(this))}#${asked}`;
   }
 
   #isOfLaboratory() {
@@ -368,7 +372,7 @@ class SwitchyardFigure extends HTMLElement {
   };
 
   #barred = (event) => {
-    if (this.#frame && event.blockedURI.startsWith(base.origin) && /frame|child/.test(event.effectiveDirective)) {
+    if (this.#frame && event.blockedURI.startsWith(siteOf(this).origin) && /frame|child/.test(event.effectiveDirective)) {
       this.#fail(this.words.blocked);
     }
   };
