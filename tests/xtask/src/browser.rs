@@ -1,6 +1,6 @@
 //! The test browser, for the wasm and end-to-end tests: Chrome or Chromium with its driver, found
 //! or, as root on Debian and Ubuntu, installed. Its options are in `tests/webdriver.json`, which
-//! the wasm test runner reads by itself.
+//! `.cargo/config.toml` names to the wasm test runner.
 
 use std::{
     fs,
@@ -73,9 +73,7 @@ impl Browser {
         fs::write(&capabilities, serde_json::to_vec(&self.capabilities())?)?;
         command
             .env("CHROMEDRIVER", &self.driver)
-            .env("WASM_BINDGEN_TEST_WEBDRIVER_JSON", &capabilities)
-            .env("WASM_BINDGEN_TEST_TIMEOUT", "1800")
-            .env("WASM_BINDGEN_TEST_DRIVER_TIMEOUT", "30");
+            .env("WASM_BINDGEN_TEST_WEBDRIVER_JSON", &capabilities);
         Ok(())
     }
 
@@ -83,7 +81,14 @@ impl Browser {
     pub fn capabilities(&self) -> Map<String, Value> {
         let mut capabilities: Map<_, _> =
             serde_json::from_str(CAPABILITIES).expect("tests/webdriver.json is a JSON object");
-        capabilities["goog:chromeOptions"]["binary"] = json!(self.chrome.to_string_lossy());
+        let options = &mut capabilities["goog:chromeOptions"];
+        options["binary"] = json!(self.chrome.to_string_lossy());
+        // Chromium refuses to start its sandbox as root.
+        if is_root()
+            && let Some(arguments) = options["args"].as_array_mut()
+        {
+            arguments.push(json!("--no-sandbox"));
+        }
         capabilities
     }
 
@@ -147,6 +152,10 @@ impl Drop for Driver {
     }
 }
 
+fn is_root() -> bool {
+    output_of("id", &["-u"]).is_some_and(|id| id.trim() == "0")
+}
+
 fn install() -> Result<()> {
     let system = fs::read_to_string("/etc/os-release").unwrap_or_default();
     let (Some(packages), Some(_)) = (apt_packages(&system), find_on_path("apt-get")) else {
@@ -154,7 +163,7 @@ fn install() -> Result<()> {
     };
     // Install only as root, as in a container. On a personal machine, the user decides what is
     // installed.
-    ensure!(output_of("id", &["-u"]).is_some_and(|id| id.trim() == "0"), install_instructions());
+    ensure!(is_root(), install_instructions());
     let apt = |arguments: &[&str]| {
         run(Command::new("apt-get")
             .env("DEBIAN_FRONTEND", "noninteractive")
