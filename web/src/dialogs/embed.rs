@@ -431,9 +431,16 @@ impl EmbedDialog {
         }
     }
 
+    /// Returns whether the site has a still picture of the run. The generator writes those of the
+    /// built-in scenarios together with the gallery, which a build by Trunk lacks.
+    fn has_still_on_site(&self) -> bool {
+        self.builtin_key.is_some()
+            && switchyard_browser::query_element("script[data-gallery]").is_some()
+    }
+
     /// Returns the available locations for the still picture.
     fn locations(&self) -> Vec<PictureLocation> {
-        let site = self.builtin_key.is_some().then_some(PictureLocation::Site);
+        let site = self.has_still_on_site().then_some(PictureLocation::Site);
         site.into_iter().chain([PictureLocation::Inline, PictureLocation::File]).collect()
     }
 
@@ -441,12 +448,12 @@ impl EmbedDialog {
         // Base64 turns 3 bytes into 4.
         let fits_inline =
             || self.svg.as_ref().is_some_and(|svg| svg.len() < INLINE_PICTURE_CHARS_MAX * 3 / 4);
-        let default_location = || match self.builtin_key {
-            Some(_) => PictureLocation::Site,
+        match self.location {
+            Some(chosen) => chosen,
+            None if self.has_still_on_site() => PictureLocation::Site,
             None if fits_inline() => PictureLocation::Inline,
             None => PictureLocation::File,
-        };
-        self.location.unwrap_or_else(default_location)
+        }
     }
 
     /// Returns the URL of the still picture for use in the snippet.
