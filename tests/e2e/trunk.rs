@@ -1,7 +1,7 @@
 //! Tests that Trunk can build the playground (the simulator's web page) from `static/index.html`,
 //! as an alternative to `cargo xtask`.
 
-use std::{env, fs, net::TcpStream, process::Command, time::Duration};
+use std::{collections::BTreeSet, env, fs, net::TcpStream, process::Command, time::Duration};
 
 use anyhow::{Result, ensure};
 use xtask::{
@@ -61,10 +61,39 @@ async fn the_page_starts_when_trunk_builds_it_and_when_trunk_serves_it() -> Resu
     server
         .wait_until_ready(BUILD_TIMEOUT, || TcpStream::connect(("127.0.0.1", port)).is_ok())
         .await?;
-    with_page_at("trunk_serve", format!("http://127.0.0.1:{port}/"), check_page_starts).await
+    with_page_at("trunk_serve", format!("http://127.0.0.1:{port}/"), async |page| {
+        check_page_starts(page).await?;
+        check_header_links(page).await?;
+
+        page.load("play/#story=raft").await?;
+        page.expect_text("story-say", &["These five computers"]).await?;
+
+        page.load("play/#raft").await?;
+        page.click("raft-test").await?;
+        page.expect_text("raft-verdict", &["election timer"]).await.map(drop)
+    })
+    .await
 }
 
 async fn check_page_starts(page: &Page) -> Result<()> {
-    page.client.goto(&page.address).await?;
+    page.load("play/").await?;
     wait_for_leader(page, None).await.map(drop)
+}
+
+/// Checks that each link starts an application, or names the command that builds its page.
+async fn check_header_links(page: &Page) -> Result<()> {
+    page.click("menu").await?;
+    page.wait_for_js("the map of the site", "one('.site-map')").await?;
+    let script =
+        "return [...document.querySelectorAll('.places [href], .site-map a')].map(it => it.href)";
+    for link in page.evaluate::<BTreeSet<String>>(script, Vec::new()).await? {
+        let path = link.trim_start_matches(&page.address);
+        page.load(path).await?;
+        let condition = match path.split('/').next() {
+            Some("" | "play" | "lab") => "one('[data-testid=search]')",
+            _ => "one('[data-testid=unbuilt]')?.innerText.includes('cargo xtask serve')",
+        };
+        page.wait_for_js(&link, condition).await?;
+    }
+    Ok(())
 }

@@ -2,6 +2,7 @@
 //! installs what is missing.
 
 use std::{
+    env,
     path::{Path, PathBuf},
     process::{Command, ExitCode},
 };
@@ -62,9 +63,9 @@ enum Task {
     Dist(dist::Options),
     /// Make the pictures of the README and the manual, in static/manual/pictures/
     Pictures,
-    /// The hook in Trunk.toml: add the interpreter of scripts to what trunk has built
+    /// The hook in Trunk.toml: add the workers and other files to what Trunk has built
     #[command(hide = true)]
-    Interpreter,
+    TrunkHook,
     /// Time the simulation beside a bare loop, and exact placement: natively, then in the browser;
     /// and the built page
     Bench {
@@ -166,8 +167,10 @@ fn run_task(task: Task) -> Result<ExitCode> {
         }
         Task::Dist(options) => dist::build_release(root, &options)?,
         Task::Pictures => return Ok(exit_code(test::make_pictures(root))),
-        Task::Interpreter => {
-            site::add_interpreter(root, Path::new(&std::env::var("TRUNK_STAGING_DIR")?))?
+        Task::TrunkHook => {
+            let is_release = env::var("TRUNK_PROFILE")? == "release";
+            let profile = if is_release { Profile::Release } else { Profile::Dev };
+            site::complete_trunk_build(root, env::var("TRUNK_STAGING_DIR")?.into(), profile)?;
         }
         Task::Bench { only } => bench(root, only)?,
         Task::Soak { seeds, first, protocol, mistakes: injects_protocol_bugs } => {

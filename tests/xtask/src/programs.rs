@@ -158,6 +158,11 @@ pub fn compile(root: &Path, profile: Profile, programs: &[Program]) -> Result<()
     Ok(())
 }
 
+/// The cargo arguments that give a selection of crates the profile and the features of
+/// [`dev_wasm_arguments`], and so its compiled dependencies. The package has no tests.
+pub const SHARED_WASM_BUILD: [&str; 6] =
+    ["--target", WASM_TARGET, "--profile", DEV_PROFILE, "--package", "switchyard-trunk"];
+
 /// Returns the cargo arguments of the wasm build that `serve` and `test` share.
 pub fn dev_wasm_arguments() -> Vec<&'static str> {
     let packages = Program::ALL.map(Program::package).into_iter().chain(["switchyard-tests"]);
@@ -213,4 +218,26 @@ pub fn release_rustflags(root: &Path, extra: Option<&str>) -> Result<String> {
         .chain(extra.map(str::to_owned))
         .collect();
     Ok(flags.join(SEPARATOR))
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+    use crate::workspace::cargo_output;
+
+    #[test]
+    fn trunk_compiles_each_crate_with_the_features_of_the_shared_build() -> Result<()> {
+        let crates = |arguments: &[&str]| {
+            let tree = ["tree", "--edges=no-dev", "--prefix=none", "--format={p} {f}"];
+            let selection = arguments.iter().filter(|it| !["--profile", DEV_PROFILE].contains(it));
+            let arguments: Vec<_> = tree.iter().chain(selection).copied().collect();
+            cargo_output(Path::new(env!("CARGO_MANIFEST_DIR")), &arguments)
+        };
+        let shared = crates(&dev_wasm_arguments())?;
+        for line in crates(&SHARED_WASM_BUILD)?.lines().skip(1) {
+            let is_shared = shared.lines().any(|it| it == line.trim_end_matches(" (*)"));
+            assert!(is_shared, "web/trunk needs a dependency that turns on the rest of: {line}");
+        }
+        Ok(())
+    }
 }

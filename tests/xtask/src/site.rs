@@ -12,7 +12,7 @@ use anyhow::{Context, Result};
 
 use crate::{
     files::list_files,
-    programs::{INTERPRETER_SUFFIX, Profile, Program, build_tool, compile},
+    programs::{Profile, Program, build_tool, compile},
     sources::{self, SourceHashes},
     step::{run, step},
     tools,
@@ -26,6 +26,10 @@ pub fn dist_dir(root: &Path) -> PathBuf {
 /// The folder of `dist/` in which tests leave pictures of the page. It is no part of the site, and
 /// a build removes it.
 pub const SCREENSHOTS_FOLDER: &str = "shots";
+
+/// The folders of the tools: SCORM packages, video clips, file codecs, and the forms for teachers
+/// and students. Their scripts import each other, so the file names are not hashed.
+pub const TOOL_FOLDERS: [&str; 4] = ["scorm", "clip", "codecs", "teach"];
 
 /// The picture that chat programs show with a link to any page of the site.
 pub const PREVIEW_FILE: &str = "preview.png";
@@ -273,16 +277,15 @@ pub fn build_module(root: &Path, profile: Profile) -> Result<()> {
     Ok(())
 }
 
-/// Adds the interpreter of scripted policies to a playground that trunk builds.
+/// Adds the workers and the other files that the playground loads to Trunk's output in `folder`.
 ///
 /// # Errors
-/// Returns an error if the interpreter does not compile.
-pub fn add_interpreter(root: &Path, folder: &Path) -> Result<()> {
-    compile(root, Profile::Release, &[Program::Interpreter])?;
-    // The engine is the program that the web workers run.
-    let name = format!("{}{INTERPRETER_SUFFIX}", Program::Engine.package());
-    Ok(fs::copy(Program::Interpreter.wasm_path(root, Profile::Release), folder.join(name))
-        .map(drop)?)
+/// Returns an error if a program does not compile.
+pub fn complete_trunk_build(root: &Path, folder: PathBuf, profile: Profile) -> Result<()> {
+    let mut programs = Program::ALL.to_vec();
+    programs.retain(|program| !matches!(program, Program::Page | Program::Small | Program::Module));
+    let site = Site { root: root.to_owned(), folder, profile };
+    site.bundle(&site.while_compiling_wasm(&programs, || build_tool(root, BUNDLER))?, "trunk")
 }
 
 /// Prints the download sizes of the published site.

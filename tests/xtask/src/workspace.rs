@@ -114,7 +114,7 @@ impl Workspace {
     /// Returns the names of the packages whose tests can run in a browser.
     pub fn tested_in_wasm(&self) -> impl Iterator<Item = &str> {
         let has_runner = |package: &&Package| {
-            package.dependencies.iter().any(|used| used.name == "wasm-bindgen-test")
+            package.dependencies.iter().any(|used| used.is_dev && used.name == "wasm-bindgen-test")
         };
         self.0.iter().filter(has_runner).map(|package| package.name.as_str())
     }

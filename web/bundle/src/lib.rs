@@ -14,4 +14,5 @@ pub mod optimise;
 pub mod single_file;
 pub mod preview_tags; // The previews of links in chat programs.
 pub mod offline;
+pub mod trunk; // The rest of what `trunk serve` serves.
 pub mod sizes;

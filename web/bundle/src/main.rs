@@ -10,7 +10,7 @@ use anyhow::{Context, Result, ensure};
 use clap::{Parser, ValueEnum};
 use switchyard_bundle::{
     bind::generate_bindings, lab, landing, module, offline, playground, preview_tags, quickjs,
-    single_file, sizes::Sizes,
+    single_file, sizes::Sizes, trunk,
 };
 use xtask::{
     files::list_files,
@@ -36,6 +36,8 @@ enum Part {
     Site,
     /// Offline support for a finished site in which books were rewritten
     Books,
+    /// What the playground needs beside the page that Trunk has written
+    Trunk,
     /// The ES module
     Module,
     /// Nothing is written: prints the sizes, and fails over a budget
@@ -69,6 +71,7 @@ fn main() -> Result<()> {
             landing::add_early_download(&site)?;
             offline::write(root, &site)
         }
+        Part::Trunk => trunk::write(root, &site, &write_side_programs(root, &site, profile)?),
         Part::Module => module::write(root, &site, profile),
         Part::Sizes => {
             let sizes = Sizes::measure(&site)?;
@@ -85,14 +88,20 @@ fn main() -> Result<()> {
 }
 
 fn write_programs(root: &Path, site: &Path, profile: Profile) -> Result<()> {
-    let engine = playground::write_engine(root, site, profile)?;
+    let engine = write_side_programs(root, site, profile)?;
     let small = playground::write_program(root, site, profile, Program::Small)?;
-    playground::write_page(root, site, profile, &engine.name, Some(&small))?;
+    playground::write_page(root, site, profile, &engine, Some(&small))?;
+    module::write(root, site, profile)
+}
+
+/// Writes the programs that the playground calls, and returns the prefix of the engine's files.
+fn write_side_programs(root: &Path, site: &Path, profile: Profile) -> Result<String> {
+    let engine = playground::write_engine(root, site, profile)?;
     lab::write(root, site, &generate_bindings(root, profile, Program::Lab)?, &engine)?;
     generate_bindings(root, profile, Program::Codecs)?.write(&site.join("codecs"), "codecs")?;
     generate_bindings(root, profile, Program::Questions)?
         .write(&site.join("questions"), "questions")?;
-    module::write(root, site, profile)
+    Ok(engine.name)
 }
 
 /// Fails if a file of the site contains a path of the build machine.

@@ -90,13 +90,7 @@ pub fn write(root: &Path, dist: &Path) -> Result<()> {
         fs::copy(root.join(SOURCES).join(name), to)
             .with_context(|| format!("cannot copy {name}"))?;
     }
-    for script in SCRIPTS {
-        let name = script.rsplit('/').next().unwrap_or(script);
-        fs::write(
-            dist.join(name),
-            minify_script(&fs::read_to_string(root.join("static").join(script))?),
-        )?;
-    }
+    write_scripts(root, dist)?;
     for file in list_files(dist)?
         .iter()
         .filter(|file| file.extension().is_some_and(|extension| extension == "html"))
@@ -112,6 +106,18 @@ pub fn write(root: &Path, dist: &Path) -> Result<()> {
         }
     }
     write_worker(root, dist)
+}
+
+/// Writes [`SCRIPTS`] to the top of `dist`.
+pub(crate) fn write_scripts(root: &Path, dist: &Path) -> Result<()> {
+    for script in SCRIPTS {
+        let name = script.rsplit('/').next().unwrap_or(script);
+        fs::write(
+            dist.join(name),
+            minify_script(&fs::read_to_string(root.join("static").join(script))?),
+        )?;
+    }
+    Ok(())
 }
 
 /// Writes the service worker, with a list of the site's current files.

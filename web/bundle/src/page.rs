@@ -80,7 +80,6 @@ pub fn write(root: &Path, site: &Path, programs: &Programs<'_>) -> Result<String
                 fs::copy(sources.join(file()?), site.join(base_name(file()?)))
                     .map(|_| String::new())?
             }
-            (Some("rust"), _) if attribute(tag, "data-type") == Some("worker") => String::new(),
             (Some("rust"), _) => format!(
                 "<script type=\"module\" src=\"./{start}\"{attributes} data-gallery></script>"
             ),
@@ -109,12 +108,15 @@ pub fn write(root: &Path, site: &Path, programs: &Programs<'_>) -> Result<String
     let preloads = format!(
         "<link rel=\"preload\" href=\"./{styles}\" as=\"style\"><link rel=\"modulepreload\" href=\"./{start}\"><script"
     );
-    let page = minify_script(&strip_comments(&page, "<!--", "-->"))
-        .replace(NONCE, "")
-        .replace(WORKER_URL, &format!("\"./{engine}_loader.js\""));
-    Ok(page
+    let page = minify_script(&strip_comments(&page, "<!--", "-->")).replace(NONCE, "");
+    Ok(name_worker(&page, engine)
         .replacen("<script", &preloads, 1)
         .replace("</head>", &format!("<link rel=\"stylesheet\" href=\"./{styles}\"/></head>")))
+}
+
+/// Returns `page` with the address of the web worker whose file names begin with `engine`.
+pub(crate) fn name_worker(page: &str, engine: &str) -> String {
+    page.replace(WORKER_URL, &format!("\"./{engine}_loader.js\""))
 }
 
 /// Concatenates the loader's `modules` into one script without imports and exports, which saves a
@@ -149,7 +151,7 @@ fn program_attributes(prefix: &str, program: &WrittenProgram) -> String {
     )
 }
 
-fn base_name(path: &str) -> &str {
+pub(crate) fn base_name(path: &str) -> &str {
     path.rsplit('/').next().unwrap_or(path)
 }
 

@@ -19,7 +19,7 @@ compiled(new URL('./NAME_bg.wasm', location.href).href)
 ";
 
 /// The folders of `static` from which the playground fetches a file when it needs one.
-const FETCHED_FOLDERS: [&str; 2] = ["stories", "own-raft"];
+pub(crate) const FETCHED_FOLDERS: [&str; 2] = ["stories", "own-raft"];
 
 /// A program that has been written into the site.
 pub struct WrittenProgram {
@@ -96,7 +96,7 @@ pub fn write_page(
     entry_pages::write(site, &page::write(root, site, &programs)?)
 }
 
-fn copy_folder(from: &Path, to: &Path) -> Result<()> {
+pub(crate) fn copy_folder(from: &Path, to: &Path) -> Result<()> {
     fs::create_dir_all(to)?;
     for entry in fs::read_dir(from)? {
         let entry = entry?;

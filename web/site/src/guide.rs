@@ -16,6 +16,7 @@ use switchyard_navigation::SiteSection;
 use switchyard_view::actions::shortcut_label;
 use switchyard_view::actions::{ACTIONS, ActionGroup};
 use switchyard_view::text::{Lang, Text};
+use xtask::site::TOOL_FOLDERS;
 
 /// The guide's book.
 pub const BOOK: Book = Book {
@@ -34,10 +35,6 @@ pub const BOOK: Book = Book {
         ("print", "The whole guide on one page, for printing", "整本指南合为一页，便于打印"),
     ],
 };
-
-/// The folders of the tools: SCORM packages, video clips, file codecs, and the forms for teachers
-/// and students. Their scripts import each other, so the file names are not hashed.
-const TOOL_FOLDERS: [&str; 4] = ["scorm", "clip", "codecs", "teach"];
 
 /// The tag of the script that forwards old addresses from the chapter on logical clocks.
 const TIMESTAMPS_SCRIPT_TAG: &str =
