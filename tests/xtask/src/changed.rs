@@ -16,7 +16,7 @@ use std::{
 use anyhow::{Context, Result};
 
 use crate::{
-    plan::{Plan, TestRun},
+    plan::{Plan, TestRun, WASM_TESTED_CRATES},
     step::checked_output,
     workspace::{Workspace, select_packages},
 };
@@ -24,7 +24,7 @@ use readers::{ALL_END_TO_END, COMPILED_IN, EXTRA_READERS, ONLY_READERS};
 
 /// The folders of a crate that are not part of its library.
 const NON_LIBRARY_FOLDERS: [&str; 4] = ["benches", "cli", "examples", "tests"];
-/// The folder of the crate whose tests also run in wasm.
+/// The folder of the crate with the `hosts` tests, which also run in wasm.
 const WASM_TESTS: &str = "tests";
 /// The name of the test programs that need the built site.
 const END_TO_END_TARGET: &str = "e2e";
@@ -91,7 +91,9 @@ impl<'a> Selection<'a> {
             }
         }
 
-        let mut plan = Plan { has_wasm_tests: groups.contains_key(WASM_TESTS), ..Plan::default() };
+        let has_wasm_tests = groups.contains_key(WASM_TESTS)
+            || WASM_TESTED_CRATES.iter().any(|name| packages.contains(name));
+        let mut plan = Plan { has_wasm_tests, ..Plan::default() };
         if !packages.is_empty() {
             plan.native.push(TestRun::new("native tests", &select_packages(&packages)));
         }

@@ -6,6 +6,9 @@ use anyhow::{Result, ensure};
 
 use crate::{checks::Checks, workspace::cargo_output};
 
+/// The crates whose own tests run in a browser even without `--all`.
+pub const WASM_TESTED_CRATES: [&str; 2] = ["switchyard-consensus", "switchyard-policies"];
+
 /// The tests to run. The default plan has none.
 #[derive(Debug, Default, PartialEq, Eq)]
 pub struct Plan {

@@ -10,8 +10,10 @@ use crate::{
     browser::Browser,
     changed::{Selection, changed_paths},
     checks::Checks,
-    plan::{Plan, TestRun},
-    programs::{Profile, Program, build_tool, compile, dev_wasm_arguments, target_dir},
+    plan::{Plan, TestRun, WASM_TESTED_CRATES},
+    programs::{
+        Profile, Program, SHARED_WASM_BUILD, build_tool, compile, dev_wasm_arguments, target_dir,
+    },
     site,
     step::find_on_path,
     stopwatch, tools,
@@ -232,12 +234,20 @@ fn test_deferred_natively(checks: &mut Checks) {
 fn test_in_chrome(checks: &mut Checks, browser: &Browser) {
     let root = checks.root;
     let all = checks.is_full_run();
-    let tests = checks.step("the runner of tests in wasm", || {
-        let mut tests = if all { all_wasm_tests_command(root)? } else { hosts_test_command(root)? };
-        browser.configure_wasm_tests(root, &mut tests).map(|()| tests)
-    });
-    if let Some(tests) = tests {
-        checks.run_tests("tests in wasm", tests, 1);
+    let mut run = |description, command: fn(&Path) -> Result<Command>| {
+        let tests = checks.step("the runner of tests in wasm", || {
+            let mut tests = command(root)?;
+            browser.configure_wasm_tests(root, &mut tests).map(|()| tests)
+        });
+        if let Some(tests) = tests {
+            checks.run_tests(description, tests, 1);
+        }
+    };
+    if all {
+        run("tests in wasm", all_wasm_tests_command);
+    } else {
+        run("tests in wasm", hosts_test_command);
+        run("tests of consensus and policies in wasm", crates_test_command);
     }
 }
 
@@ -251,10 +261,7 @@ fn test_in_firefox(checks: &mut Checks) {
     else {
         return;
     };
-    tests
-        .env("GECKODRIVER", driver)
-        .env_remove("CHROMEDRIVER")
-        .env("WASM_BINDGEN_TEST_TIMEOUT", "1800");
+    tests.env("GECKODRIVER", driver).env_remove("CHROMEDRIVER");
     checks.run_tests(DESCRIPTION, tests, 1);
 }
 
@@ -263,6 +270,14 @@ fn test_in_firefox(checks: &mut Checks) {
 fn hosts_test_command(root: &Path) -> Result<Command> {
     let mut tests = wasm_test_command(root)?;
     tests.args(dev_wasm_arguments()).args(["--test", "hosts"]);
+    Ok(tests)
+}
+
+/// Builds the command for the own tests of [`WASM_TESTED_CRATES`].
+fn crates_test_command(root: &Path) -> Result<Command> {
+    let mut tests = wasm_test_command(root)?;
+    tests.args(SHARED_WASM_BUILD).arg("--tests");
+    tests.args(WASM_TESTED_CRATES.iter().flat_map(|name| ["-p", name]));
     Ok(tests)
 }
 

@@ -135,6 +135,8 @@ fn a_test_file_chooses_neither_dependents_nor_the_site() {
     assert!(chooses(path, path));
     assert!(!chooses(path, "core/simulator/session/src/lib.rs"));
     assert_eq!(plan(&[path]).end_to_end, []);
+    assert!(!plan(&[path]).has_wasm_tests);
+    assert!(plan(&["core/simulator/consensus/tests/suite/main.rs"]).has_wasm_tests);
 }
 
 #[test]
