@@ -39,6 +39,8 @@ jobs:
         # A first run on 2 cores takes over an hour. This limit is below the job's, which leaves time to save the cache.
         timeout-minutes: 150
         env:
+          # The image's Chromium cannot start its sandbox, but its Chrome can.
+          CHROME: /usr/bin/google-chrome
           # Its files would be most of a cache that is sent and fetched in every run.
           CARGO_INCREMENTAL: 0
       # The cache is also saved after a failure, or the next run would compile everything again.
@@ -59,6 +61,7 @@ jobs:
     timeout-minutes: 180
     env:
       CARGO_INCREMENTAL: 0
+      CHROME: /usr/bin/google-chrome
     steps:
       - uses: actions/checkout@v7
       - uses: actions/cache@v6

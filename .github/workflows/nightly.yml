@@ -18,6 +18,8 @@ jobs:
       - run: cargo install --locked trunk@0.21.14
       - run: .ci/run --all
         env:
+          # The image's Chromium cannot start its sandbox, but its Chrome can.
+          CHROME: /usr/bin/google-chrome
           # Nothing is compiled a second time.
           CARGO_INCREMENTAL: 0
       - uses: actions/upload-artifact@v7
