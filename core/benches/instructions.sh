@@ -1,6 +1,6 @@
 #!/usr/bin/env bash
 # Counts the instructions that a release build takes for a task, and fails above a bound: instructions.sh BIN. It needs Valgrind.
-# The bounds hold only on x86-64. Those for a task are 2 to 3 % above the counts.
+# The bounds hold only on x86-64. Each is about 10 % above its count, so that it catches accidents and never shapes a design.
 set -euo pipefail
 shopt -s inherit_errexit
 program=${1:?usage: instructions.sh BIN}
@@ -39,8 +39,8 @@ check() {
   [[ $(uname -m) != x86_64 ]] || ((count <= $2)) || status=1
 }
 
-check "a task through one server" 4650 per_task 100000 mm1.yaml
-check "a task under Raft on 3 nodes" 27000 per_task 20000 raft.yaml --set until=30s
-check "a request through three tiers on 5 nodes" 14000 per_request 1
-check "a request through three tiers on 500 nodes" $((count * 13 / 10)) per_request 100
+check "a task through one server" 5100 per_task 100000 mm1.yaml
+check "a task under Raft on 3 nodes" 31700 per_task 20000 raft.yaml --set until=30s
+check "a request through three tiers on 5 nodes" 15300 per_request 1
+check "a request through three tiers on 500 nodes" $((count * 14 / 10)) per_request 100
 exit "$status"

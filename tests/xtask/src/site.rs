@@ -40,10 +40,10 @@ pub const PREVIEW_SIZE: [u32; 2] = [1_200, 630];
 /// blocking scripts.
 pub fn first_paint_budget(path: &str) -> usize {
     match path {
-        _ if path.ends_with("print.html") => 609_000,
+        _ if path.ends_with("print.html") => 658_000,
         // A lesson embeds 2 still images for each value of an adjustable parameter.
-        _ if path.contains("learn/") => 112_000,
-        _ => 60_000,
+        _ if path.contains("learn/") => 121_000,
+        _ => 65_000,
     }
 }
 

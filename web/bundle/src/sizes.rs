@@ -16,38 +16,41 @@ use xtask::{
 
 use crate::{entry_pages::EMBED_SCRIPT_FILE, lab, packed, page::attribute, quickjs, single_file};
 
+// Each budget is about 10 % above the measured size. It catches accidents, and never justifies a
+// worse design.
+
 /// The download budget of the playground (the simulator's main page) in bytes: its LZMA2-compressed
 /// wasm, plus the gzipped decoder and script.
-const PLAYGROUND_MAX: usize = 2_450_000;
+const PLAYGROUND_MAX: usize = 2_630_000;
 /// The download budget of the small program, which runs the landing page's figure, measured like
-/// `PLAYGROUND_MAX`. It takes 4.3 s at 1.6 Mbit/s.
-const SMALL_MAX: usize = 850_000;
+/// `PLAYGROUND_MAX`.
+const SMALL_MAX: usize = 935_000;
 /// The download budget of the engine (the program in the web workers), measured like
 /// `PLAYGROUND_MAX`. It covers the simulator, importers, consistency checkers, model checker and
 /// pictures.
-const ENGINE_MAX: usize = 2_385_000;
+const ENGINE_MAX: usize = 2_610_000;
 /// The gzip budget of the ES module's wasm and script. They contain the whole simulator and the
 /// exercises, as the web worker does, plus the conversion to JavaScript objects. A page fetches
 /// them only when it needs a simulation.
-const MODULE_MAX: usize = 2_580_000;
+const MODULE_MAX: usize = 2_800_000;
 /// The gzip budget of the program of the laboratory (the page for experiments and operation
 /// histories), which contains no simulator code.
-const LAB_PAGE_MAX: usize = 198_000;
+const LAB_PAGE_MAX: usize = 208_000;
 /// The gzip budget of the interpreter of scripted policies, which is fetched only when a script is
 /// used.
-const INTERPRETER_MAX: usize = 360_000;
+const INTERPRETER_MAX: usize = 386_000;
 /// The gzip budget of QuickJS, which is fetched only when a student's Raft node is run.
-const QUICKJS_MAX: usize = 300_000;
+const QUICKJS_MAX: usize = 272_000;
 /// The gzip budget of the program that answers the students' typed questions.
-const QUESTIONS_MAX: usize = 250_000;
+const QUESTIONS_MAX: usize = 273_000;
 /// The gzip budget of the script for the custom HTML element that embeds a simulation as a figure.
-const ELEMENT_MAX: usize = 6_000;
+const ELEMENT_MAX: usize = 6_300;
 /// The gzip budget of a single-file figure, including the interpreter but not the run or the font.
-const SINGLE_FILE_MAX: usize = 2_775_000;
+const SINGLE_FILE_MAX: usize = 3_025_000;
 /// The style sheet with the font, which all pages share and which has a budget of its own.
 const FONT_FILE: &str = "font.css";
 /// The gzip budget of the font.
-const FONT_MAX: usize = 18_000;
+const FONT_MAX: usize = 18_700;
 /// The files of the ES module that a page fetches.
 pub const MODULE_FILES: [&str; 2] = ["module/switchyard.js", "module/switchyard_bg.wasm"];
 /// The folder of the program that answers the students' typed questions.
@@ -337,14 +340,14 @@ mod tests {
             format!("playground 300.0 260.0 of {}", kilobytes(PLAYGROUND_MAX)),
             format!("engine 900.0 300.0 of {}", kilobytes(ENGINE_MAX)),
             format!("laboratory 0.0 0.0 of {}", kilobytes(LAB_PAGE_MAX)),
-            "first paint of index.html 2.0 0.9 of 60.0".to_owned(),
+            "first paint of index.html 2.0 0.9 of 65.0".to_owned(),
         ];
         assert!(expected.iter().all(|line| lines.contains(line)), "{table}");
         assert!(lines.len() == 20, "{table}");
         assert!(sizes.budget_violations().is_empty());
 
         sizes.rows.push(row("switchyard-web-0a1b_more.js", 1, PLAYGROUND_MAX - 259_999));
-        sizes.first_paints[0].gzip = 60_001;
+        sizes.first_paints[0].gzip = first_paint_budget("index.html") + 1;
         assert_eq!(sizes.budget_violations().len(), 2, "{:?}", sizes.budget_violations());
         assert!(
             sizes.budget_violations()[0]
@@ -376,7 +379,7 @@ mod tests {
             lines[lines.len() - 2..],
             ["first paint of book/en/p19.html", "first paint of book/index.html"]
         );
-        sizes.first_paints[3].gzip = 60_001;
+        sizes.first_paints[3].gzip = first_paint_budget("index.html") + 1;
         assert_eq!(sizes.budget_violations().len(), 1, "each page has its budget all the same");
     }
 
