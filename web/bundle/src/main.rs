@@ -36,7 +36,7 @@ enum Part {
     Site,
     /// Offline support for a finished site in which books were rewritten
     Books,
-    /// What the playground needs beside the page that Trunk has written
+    /// The files that the playground needs beside the page that Trunk has written
     Trunk,
     /// The ES module
     Module,
