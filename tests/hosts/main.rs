@@ -45,7 +45,8 @@ fn every_built_in_scenario_leaves_the_same_trace() {
         let mut world = World::from_config(&config).expect("built-in scenarios are sound");
         let mut fingerprint = Fingerprint::default();
         let mut whole_events = Fingerprint::default();
-        // A fingerprint alone hashes each event from its parts, but beside a sink it hashes it whole.
+        // A fingerprint alone hashes each event from its parts, but beside a sink it hashes it
+        // whole.
         world.clone().run(Time::NEVER, &mut whole_events.wrap_sink(&mut Discard));
         world.run(Time::NEVER, &mut fingerprint);
         assert_eq!(fingerprint, whole_events, "{key}");

@@ -12,7 +12,8 @@ use crate::packed;
 pub const FILE_PREFIX: &str = "quickjs-";
 /// The binary within the npm package.
 const BINARY: &str = "dist/emscripten-module.wasm";
-/// The function that `web/programs/engine/src/quickjs.rs` calls. `compiled` keeps the file for offline use.
+/// The function that `web/programs/engine/src/quickjs.rs` calls. `compiled` keeps the file for
+/// offline use.
 const COMPILE_SCRIPT: &str =
     "self.compileQuickjs = () => compiled(new URL('./FILE_bg.wasm', location.href).href);\n";
 

@@ -1,8 +1,8 @@
 //! The page of the laboratory, `lab/` on the site, which draws runs of distributed systems and
 //! searches them for violations.
 //!
-//! Simulating, checking and drawing all happen in web workers (`web/programs/engine`), so this program is
-//! small and searches never block rendering.
+//! Simulating, checking and drawing all happen in web workers (`web/programs/engine`), so this
+//! program is small and searches never block rendering.
 //!
 //! | module | job |
 //! | --- | --- |

@@ -2,8 +2,8 @@
 //!
 //! An expectation names a metric by its path into the [`crate::view`], or states a condition
 //! ([`switchyard_trace::predicate`]), which is 1 when true and 0 when false, and gives bounds for
-//! the value. `core/simulator/scenario/src/metric.rs` validates the names, and [`METRICS`] has their labels
-//! and units.
+//! the value. `core/simulator/scenario/src/metric.rs` validates the names, and [`METRICS`] has
+//! their labels and units.
 
 mod metrics;
 

@@ -1,5 +1,5 @@
-//! The answers of `core/course/questions` as a wasm program of its own, which has no simulator and so
-//! loads quickly. `static/teach/questions.d.ts` declares its calls.
+//! The answers of `core/course/questions` as a wasm program of its own, which has no simulator and
+//! so loads quickly. `static/teach/questions.d.ts` declares its calls.
 
 #![cfg(target_arch = "wasm32")]
 
