@@ -265,6 +265,8 @@ async fn the_dialog_is_used_by_keys_alone() -> Result<()> {
                     Ok(snippet(page).await?.contains("data-views=").then_some(()))
                 })
                 .await?;
+                // The tab key skips the button while the new still picture is being drawn.
+                page.wait_for_js("the picture", "one('[data-testid=save-html]:enabled')").await?;
             }
             stops.push(stop.id);
         }
