@@ -7,17 +7,23 @@ use std::fs;
 use std::os::unix::fs::PermissionsExt as _;
 use std::process::Command;
 use switchyard_own_raft::{Rule, SharedRaft};
-use switchyard_support::Edited as _;
 
 pub const STARTER: &str = include_str!("../../../../static/own-raft/raft.js");
 pub const CORRECT: &str = include_str!("../../../checkers/laboratory/tests/nodes/correct.js");
 const PYTHON_STARTER: &str = include_str!("../../../../static/own-raft/raft.py");
 const PYTHON_HANDLERS: &str = include_str!("../../nodes/correct_raft.py");
 
+/// Returns `source` with its only occurrence of `old` replaced by `new`.
+#[track_caller]
+pub fn edit(source: &str, old: &str, new: &str) -> String {
+    assert_eq!(source.matches(old).count(), 1, "{old}");
+    source.replace(old, new)
+}
+
 /// Returns a node whose follower always truncates its log after `prevLogIndex`.
 pub fn truncating_node() -> String {
     let line = "  let index = request.prevLogIndex;\n";
-    CORRECT.edited(line, &format!("{line}  node.log = node.log.slice(0, index);\n"))
+    edit(CORRECT, line, &format!("{line}  node.log = node.log.slice(0, index);\n"))
 }
 
 /// Returns the Python starter with the handlers of a correct node.
@@ -89,7 +95,7 @@ fn a_failure_shows_its_rule_steps_fields_line_consequence_and_link() {
 fn the_python_port_fails_with_the_same_schedule_and_only_javascript_is_in_the_link() {
     let folder = Folder::new();
     let line = "    index = request[\"prevLogIndex\"]\n";
-    let python = correct_python().edited(line, &format!("{line}    del node[\"log\"][index:]\n"));
+    let python = edit(&correct_python(), line, &format!("{line}    del node[\"log\"][index:]\n"));
     let javascript = truncating_node();
     let reports = [("raft.js", &javascript), ("raft.py", &python)]
         .map(|(name, source)| folder.raft_json(name, source, "raft-2"));
@@ -128,7 +134,7 @@ fn both_starters_fail_stage_1_for_the_same_reason() {
 
 #[test]
 fn a_python_exception_is_shown_with_its_line() {
-    let source = correct_python().edited("node[\"term\"] += 1", "node[\"tern\"] += 1");
+    let source = edit(&correct_python(), "node[\"term\"] += 1", "node[\"tern\"] += 1");
     let line = format!("{} | node[\"tern\"] += 1", line_number(&source, "tern"));
     let mut command = Folder::new().raft_command("raft.py", &source, "raft-1");
     assert_output(&mut command, 1, &["KeyError: 'tern'", &line]);
@@ -137,9 +143,9 @@ fn a_python_exception_is_shown_with_its_line() {
 #[test]
 fn console_output_is_shown_at_its_step_and_cannot_control_the_terminal() {
     let folder = Folder::new();
-    let javascript = CORRECT.edited("node.term += 1;", r#"console.log("\x1b[2J", node.term);"#);
+    let javascript = edit(CORRECT, "node.term += 1;", r#"console.log("\x1b[2J", node.term);"#);
     let python =
-        correct_python().edited("node[\"term\"] += 1", r#"print("\x1b[2J", node["term"])"#);
+        edit(&correct_python(), "node[\"term\"] += 1", r#"print("\x1b[2J", node["term"])"#);
     for (name, source) in [("raft.js", javascript), ("raft.py", python)] {
         let output = folder.raft_command(name, &source, "raft-1").output().unwrap();
         let text = String::from_utf8(output.stdout).unwrap();
@@ -157,7 +163,7 @@ fn code_that_cannot_run_fails_with_a_plain_message() {
         ("while (true) {}", "", "loop for ever"),
         (busy_builtin, "--hang-timeout 300ms", "one call used 0.3 s of processor time"),
     ] {
-        let source = STARTER.edited("node.term = 0;", statement);
+        let source = edit(STARTER, "node.term = 0;", statement);
         let mut command = folder.raft_command("raft.js", &source, &format!("raft-1 {flags}"));
         assert_output(&mut command, 1, &["is not passed", expected]);
     }

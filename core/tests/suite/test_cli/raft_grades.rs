@@ -1,10 +1,9 @@
 //! Tests of `switchyard grade` on the Raft challenges.
 
-use super::own_raft::{CORRECT, STARTER, correct_python, truncating_node};
+use super::own_raft::{CORRECT, STARTER, correct_python, edit, truncating_node};
 use super::{Folder, assert_output};
 use serde_json::Value;
 use switchyard_own_raft::{SharedRaft, Stage};
-use switchyard_support::Edited as _;
 
 /// Returns the submissions in the JSON report of `switchyard grade` with these `arguments`.
 fn grade(folder: &Folder, arguments: &str) -> Vec<Value> {
@@ -17,8 +16,8 @@ fn grade(folder: &Folder, arguments: &str) -> Vec<Value> {
 #[test]
 fn each_student_gets_a_row_with_the_stage_reached_and_the_reason() {
     let folder = Folder::new();
-    let with_statement = |statement| STARTER.edited("node.term = 0;", statement);
-    let forgetful = CORRECT.edited("saved ? saved.term : 0", "0");
+    let with_statement = |statement| edit(STARTER, "node.term = 0;", statement);
+    let forgetful = edit(CORRECT, "saved ? saved.term : 0", "0");
     let class = [
         ("ada", format!("// See https://raft.github.io/raft.pdf\n{CORRECT}"), 3, ""),
         ("bo", forgetful, 2, "A restart keeps the term"),
