@@ -10,7 +10,6 @@ use switchyard_api::builtin::{self, ALL_TITLES};
 use switchyard_api::exercise::Assignment;
 use switchyard_api::import::Format;
 use switchyard_api::import::table::ColumnMap;
-use switchyard_api::program;
 use switchyard_api::scenario::{RunConfig, Scenario, ScenarioError};
 use switchyard_api::{cost, import, link, script};
 
@@ -103,13 +102,8 @@ pub fn worker_count_of(scenario: &Scenario) -> Option<u16> {
 /// Returns the number of workers if `scenario` is the default scenario, possibly scaled to another
 /// size.
 pub fn worker_count_if_default_scenario(scenario: &Scenario) -> Option<u16> {
-    // The small program has no menu that offers other sizes.
-    if program::is_small() {
-        return None;
-    }
-
     let workers = worker_count_of(scenario)?;
-    let default = builtin::default_scenario();
+    let default = builtin_config(0)?.scenario;
     (default.title == scenario.title
         && (default.eq_ignoring_description(scenario)
             || cost::scale_config(default.into(), workers)

@@ -5,7 +5,6 @@ use super::Player;
 use super::recording::Recording;
 use crate::frame::Frame;
 use switchyard_api::clock::Time;
-use switchyard_api::program;
 use switchyard_api::scenario::RunConfig;
 use switchyard_api::session::UserAction;
 
@@ -71,10 +70,6 @@ impl Player {
     /// Returns the baseline's player, unless results are hidden or the user's inputs have made the
     /// runs differ in more than one setting.
     pub(super) fn active_baseline(&self) -> Option<&Self> {
-        if program::is_small() {
-            return None;
-        }
-
         let is_comparable = self.lookahead.is_some() && self.session.borrow().inputs().is_empty();
         if is_comparable { self.baseline.as_deref() } else { None }
     }

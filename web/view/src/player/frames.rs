@@ -29,8 +29,7 @@ impl Player {
             if program::is_small() { [None, None] } else { self.system_frames() };
         let compares =
             self.protocols.is_some() || self.session.borrow().model().compare().is_some();
-        // The small program compares only the runs of a level's ending, which never change.
-        if compares && !program::is_small() {
+        if compares {
             self.sync_protocols();
         }
 
