@@ -12,6 +12,7 @@ use switchyard_api::policy::Family;
 use switchyard_api::predict::Predict;
 use switchyard_api::queue::Queue;
 use switchyard_api::rng::Rng;
+use switchyard_api::scenario::model::Model;
 use switchyard_api::scenario::{Input, Step};
 use switchyard_api::subject::PictureKind;
 use switchyard_api::trace::{Event, EventKind};
@@ -21,6 +22,7 @@ use switchyard_support::scope::quick_or_full;
 use switchyard_view::embed::EmbedOptions;
 use switchyard_view::pictures::{Canvas, Picture};
 use switchyard_view::player::Player;
+use switchyard_view::program::Program;
 use switchyard_view::text::Lang;
 
 const LOADER: &str = include_str!("../../static/loader/choice.js");
@@ -86,6 +88,18 @@ fn the_small_program_opens_nothing_that_needs_a_check() {
         [("views", "stage,log"), ("exercise", "election"), ("story", "zab"), ("raft", "1")]
     {
         assert!(!fits(&[("scenario", "raft-sandbox"), option]), "{option:?}");
+    }
+}
+
+#[test]
+fn only_the_playground_has_the_picture_of_every_built_in_scenario() {
+    for (key, _) in builtin::ALL_TITLES {
+        let config = builtin::config(key).expect("the scenario is built in");
+        let kind = PictureKind::from_model(&Model::new(&config));
+        let has_picture = || Program::current().has_picture(kind);
+
+        assert!(has_picture(), "{key}");
+        assert_eq!(in_small_program(has_picture), kind == PictureKind::Cluster, "{key}");
     }
 }
 

@@ -7,8 +7,8 @@
 #[cfg(test)]
 mod tests;
 
+use crate::program::Program;
 use std::cell::LazyCell;
-use switchyard_api::program;
 use switchyard_api::scenario::model::{Model, PolicyKey};
 use switchyard_api::scenario::{
     Input, Policies, RunConfig, Scenario, ScenarioError, override_pairs,
@@ -72,10 +72,14 @@ pub fn config_for_input(
     session: &Session,
     input: &Input,
 ) -> Option<Result<RunConfig, ScenarioError>> {
-    if program::is_small() {
-        return None;
-    }
+    Program::current().override_sources?(session, input)
+}
 
+/// Implements [`config_for_input`] for the programs whose sources can have their own policies.
+pub(crate) fn override_sources(
+    session: &Session,
+    input: &Input,
+) -> Option<Result<RunConfig, ScenarioError>> {
     let model = session.model();
     let current = model.main_policies();
     let mut changed = current.clone();

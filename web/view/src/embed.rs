@@ -11,20 +11,18 @@ pub mod snippet;
 pub mod offline;
 
 use crate::embed_layout::{EmbedLayout, FOOTER_HEIGHT, PHONE_WIDTH_MAX};
-use crate::library::OPENING_KEY;
 use crate::own_raft::RaftAddress;
 use crate::panel::Tab;
 use crate::pictures::Parts;
 use crate::player::Player;
+use crate::program::Program;
 use crate::share::{self, ViewRequest};
 use crate::speed::Speed;
-use crate::story::OPENING_STORY;
 use crate::text::Lang;
 use crate::theme::Theme;
 use switchyard_api::clock::{Duration, Time};
 use switchyard_api::exercise::Assignment;
 use switchyard_api::link::{self, RunLink};
-use switchyard_api::program;
 use switchyard_api::scenario::RunConfig;
 use switchyard_api::subject::PictureKind;
 use switchyard_api::{builtin, hint};
@@ -238,25 +236,6 @@ impl EmbedOptions {
         Ok((player, ViewRequest { embed: Some(self.layout), ..view_request }))
     }
 
-    /// Returns whether the small program can show this figure. Only that program may ask, because
-    /// the answer depends on whether it can open the run.
-    pub fn fits_small_program(&self) -> bool {
-        let has_only_picture = self.layout.panel.is_none()
-            && self.exercise.is_none()
-            && self.raft.is_none()
-            && self.story.as_deref().is_none_or(|key| ["", OPENING_STORY].contains(&key));
-        if !has_only_picture {
-            return false;
-        }
-        let Ok((player, view_request)) = self.open() else { return false };
-
-        // The headline of any other scenario reports a result that is computed ahead.
-        let has_headline = !self.layout.headline || player.is_unscripted_sandbox();
-        let shows_cluster =
-            !self.layout.starts_with_picture || player.picture_kind() == PictureKind::Cluster;
-        has_headline && shows_cluster && view_request.is_about_playback_only()
-    }
-
     /// Applies `follow`, `speed` and `autoplay` to `player`.
     pub fn apply_playback(&self, player: &mut Player) {
         player.follow_scenario(self.layout.follows);
@@ -318,17 +297,15 @@ impl EmbedOptions {
     }
 
     fn config(&self) -> Result<RunConfig, Message> {
+        let program = Program::current();
         let text = self.scenario.trim();
         let key = match text {
-            // The story will replace the run, and the small program lacks the default scenario.
-            "" if self.story.is_some() && program::is_small() => OPENING_KEY,
+            "" if self.story.is_some() => program.scenario_before_story,
             "" => builtin::ALL_TITLES[0].0,
             _ => text,
         };
-        // The small program cannot check the text of a scenario.
-        if program::is_small()
-            || key.bytes().all(|byte| byte.is_ascii_alphanumeric() || byte == b'-')
-        {
+        let is_key = key.bytes().all(|byte| byte.is_ascii_alphanumeric() || byte == b'-');
+        if is_key || !program.checks_scenarios {
             let keys: Vec<_> = builtin::ALL_TITLES.iter().map(|(key, _)| *key).collect();
             let suggestion = suggestion_suffix(hint::nearest_word(key, &keys));
             return builtin::config(key).ok_or_else(|| {

@@ -7,7 +7,8 @@
 //!
 //! # Modules
 //!
-//! A module uses only the modules listed before it; `tests/suite/layers.rs` enforces this.
+//! A module uses only the modules listed before it; `tests/suite/layers.rs` enforces this. The one
+//! exception is that any module may ask [`program`] for a part that is optional.
 //!
 //! | modules | contents |
 //! | --- | --- |
@@ -29,6 +30,7 @@
 //! | [`story`] | runs that stop at chosen points and say a sentence: their files, reading and recording |
 //! | [`panel`], [`embed_layout`], [`share`], [`embed`] | the table of panels; the parts of a figure; links; embedding |
 //! | [`worker`] | the messages between the page and its background worker |
+//! | [`program`] | the pictures and optional parts of the playground and of the small program |
 
 pub mod numbers;
 pub mod ticks;
@@ -68,5 +70,6 @@ pub mod embed_layout;
 pub mod share;
 pub mod embed;
 pub mod worker;
+pub mod program;
 
 pub use switchyard_catalogue as text;

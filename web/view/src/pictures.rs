@@ -5,7 +5,7 @@
 //! rewinds with the run and looks the same on the page, in presentations, embedded in other pages
 //! and in exported images. The page redraws it in every animation frame, so it reads only a bounded
 //! part of the run and summarises what is too large to draw. Adding a picture takes a submodule
-//! here, a file of texts, and a line in [`Picture::of_kind`].
+//! here, a file of texts, and a line in the list of [`crate::program`].
 
 mod parts;
 mod canvas;
@@ -19,18 +19,18 @@ mod gantt_helpers;
 mod waiting_chart;
 
 pub(crate) mod cluster;
-mod queue;
-mod balance;
-mod ring;
-mod packing;
-mod funnel;
-mod job;
-mod autoscale;
-mod requests;
-mod detector;
-mod paxos;
-mod logs;
-mod system;
+pub(crate) mod queue;
+pub(crate) mod balance;
+pub(crate) mod ring;
+pub(crate) mod packing;
+pub(crate) mod funnel;
+pub(crate) mod job;
+pub(crate) mod autoscale;
+pub(crate) mod requests;
+pub(crate) mod detector;
+pub(crate) mod paxos;
+pub(crate) mod logs;
+pub(crate) mod system;
 
 mod outcome;
 mod comparison;
@@ -55,11 +55,11 @@ pub use ring::ring_items;
 pub use system::{Phase, SystemDiagram, TimeChart, Waterfall, headline_text, run_summary};
 
 use crate::frame::Frame;
+use crate::program::Program;
 use crate::text::Lang;
 use crate::wording::caption::StageCaption;
 use comparison::RunPair;
 use metric_reader::{Metric, MetricReader};
-use switchyard_api::program;
 use switchyard_api::scenario::RunConfig;
 use switchyard_api::scenario::model::Model;
 use switchyard_api::subject::PictureKind;
@@ -113,23 +113,9 @@ impl Picture {
         }
     }
 
-    /// Returns the picture for a topic. The cluster picture can draw any scenario.
+    /// Returns the picture for a topic. If the program lacks it, returns the cluster picture, which
+    /// can draw any scenario.
     pub fn of_kind(kind: PictureKind) -> Self {
-        match kind {
-            _ if program::is_small() => cluster::PICTURE,
-            PictureKind::Queue => queue::PICTURE,
-            PictureKind::Balance => balance::PICTURE,
-            PictureKind::Ring => ring::PICTURE,
-            PictureKind::Packing => packing::PICTURE,
-            PictureKind::Funnel => funnel::PICTURE,
-            PictureKind::Job => job::PICTURE,
-            PictureKind::Autoscale => autoscale::PICTURE,
-            PictureKind::Requests => requests::PICTURE,
-            PictureKind::Detector => detector::PICTURE,
-            PictureKind::Paxos => paxos::PICTURE,
-            PictureKind::Logs => logs::PICTURE,
-            PictureKind::System => system::PICTURE,
-            _ => cluster::PICTURE,
-        }
+        Program::current().topic_picture(kind).unwrap_or(cluster::PICTURE)
     }
 }

@@ -28,7 +28,9 @@ mod playback;
 mod frames;
 
 pub use lanes::LaneSessions;
+pub(crate) use notes::{NOTES, NotesTable};
 pub use playback::Playback;
+pub(crate) use recording::{RECORDINGS, RecordingTable};
 pub(crate) use sandbox::is_sandbox;
 
 use crate::cue::Cues;

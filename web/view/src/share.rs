@@ -4,13 +4,14 @@
 use crate::effective;
 use crate::embed_layout::EmbedLayout;
 use crate::player::Player;
+use crate::program::Program;
 use crate::race::LaneChoice;
 use crate::speed::Speed;
 use std::collections::BTreeMap;
 use switchyard_api::link::RunLink;
 use switchyard_api::order::sort_by_key;
 use switchyard_api::predicate::Predicate;
-use switchyard_api::program;
+use switchyard_api::scenario::Policies;
 use switchyard_api::session::ReplayDivergence;
 use switchyard_text::{Message, with_bilingual_error};
 
@@ -77,25 +78,18 @@ pub fn open_link(fragment: &str) -> Result<OpenedLink, Message> {
     let mut run_link = with_bilingual_error(|| RunLink::decode(fragment))?;
     let link = &mut run_link.link;
     let params = std::mem::take(&mut link.view);
-    let lanes = if program::is_small() { Vec::new() } else { std::mem::take(&mut link.lanes) };
-    // The scenario settings that each lane overrides, other than the section `policies`.
-    let mut overrides = std::mem::take(&mut link.lane_sets).into_iter();
+    let race = LinkedRace {
+        policies: std::mem::take(&mut link.lanes),
+        overrides: std::mem::take(&mut link.lane_sets),
+    };
     let mut player = Player::open(run_link).map_err(Message::verbatim)?;
     player.set_playing(false);
 
-    let mut choices = Vec::new();
-    for defaults in lanes {
-        let overrides = overrides.next().unwrap_or_default();
-        let policies =
-            effective::join_policies(player.session().borrow().config(), defaults, &overrides)
-                .map_err(|error| Message::verbatim(error.to_string()))?;
-        let overrides = effective::other_overrides(player.session().borrow().model(), overrides);
-        choices.push(LaneChoice::new(policies, overrides));
-    }
-    let lanes = (!choices.is_empty()).then_some(choices);
-    if let Some(lanes) = &lanes {
-        player.begin_race(lanes).map_err(|error| Message::verbatim(error.to_string()))?;
-    }
+    let lanes = match Program::current().open_race {
+        Some(open_race) if !race.policies.is_empty() => Some(open_race(&mut player, race)?),
+        _ => None,
+    };
+
     // Sorting by length puts `stop10` after `stop9`.
     let mut stops: Vec<_> = params.iter().filter(|(key, _)| key.starts_with(STOP)).collect();
     sort_by_key(&mut stops, |(key, _)| (key.len() as u64, 0));
@@ -108,6 +102,31 @@ pub fn open_link(fragment: &str) -> Result<OpenedLink, Message> {
     }
     let divergence = player.take_divergence();
     Ok(OpenedLink { player, divergence, view_request: ViewRequest { params, lanes, embed: None } })
+}
+
+/// The lanes of a race, as a link stores them.
+pub(crate) struct LinkedRace {
+    /// The section `policies` of each lane.
+    policies: Vec<Policies>,
+    /// The other scenario settings that each lane overrides.
+    overrides: Vec<Vec<(String, String)>>,
+}
+
+/// Begins `race` in `player`, and returns its competitors.
+pub(crate) fn open_race(player: &mut Player, race: LinkedRace) -> Result<Vec<LaneChoice>, Message> {
+    let mut overrides = race.overrides.into_iter();
+    let mut choices = Vec::new();
+    for defaults in race.policies {
+        let overrides = overrides.next().unwrap_or_default();
+        let policies =
+            effective::join_policies(player.session().borrow().config(), defaults, &overrides)
+                .map_err(|error| Message::verbatim(error.to_string()))?;
+        let overrides = effective::other_overrides(player.session().borrow().model(), overrides);
+        choices.push(LaneChoice::new(policies, overrides));
+    }
+
+    player.begin_race(&choices).map_err(|error| Message::verbatim(error.to_string()))?;
+    Ok(choices)
 }
 
 #[cfg(test)]

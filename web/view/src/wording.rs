@@ -34,6 +34,7 @@ pub use invariant::{describe_disk_faults, describe_violation, invariant_text};
 
 use crate::frame::Frame;
 use crate::numbers::{format_decimal, format_duration, format_time};
+use crate::program::Program;
 use crate::text::{Lang, Text, policy_name};
 use message::{message_name_from, sent_message_name};
 use switchyard_api::balance::Balance;
@@ -105,7 +106,9 @@ pub fn sentence(frame: &Frame, lang: Lang, event: &Event) -> String {
             fill_template(Text::EventUnblocked, &[&task_name(task)])
         }
         EventKind::Resilience(ref incident) => {
-            incident::describe_incident(frame, lang, event.site, **incident)
+            let describe = Program::current().describe_incident;
+            let describe = describe.expect("a program that simulates incidents describes them");
+            describe(frame, lang, event.site, **incident)
         }
         EventKind::Disk(disk_event) => {
             disk::describe_disk_event(frame, lang, &site_name(frame, lang, event.site), disk_event)

@@ -11,7 +11,6 @@ use crate::ticks;
 use std::cell::OnceCell;
 use std::rc::Rc;
 use switchyard_api::clock::Time;
-use switchyard_api::program;
 use switchyard_api::session::diff_views;
 
 impl Player {
@@ -25,8 +24,7 @@ impl Player {
     /// Builds the frame that all panels show for the current time.
     pub fn frame(&mut self) -> Frame {
         let baseline = self.baseline_frame();
-        let [system, compared_system] =
-            if program::is_small() { [None, None] } else { self.system_frames() };
+        let [system, compared_system] = self.system_frames();
         let compares =
             self.protocols.is_some() || self.session.borrow().model().compare().is_some();
         if compares {

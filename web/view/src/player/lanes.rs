@@ -4,6 +4,7 @@
 //! all user inputs. Lanes follow the player's clock and never run ahead of it. All lanes are always
 //! shown at the same time; while they catch up, the last common state stays visible.
 
+use super::notes::notes_of_config;
 use super::recording::Recording;
 use crate::effective;
 use crate::frame::LaneSnapshot;
@@ -13,7 +14,6 @@ use std::cell::RefCell;
 use std::rc::Rc;
 use switchyard_api::clock::Time;
 use switchyard_api::ids::Seq;
-use switchyard_api::program;
 use switchyard_api::race::{self, DivergenceDetector, RaceError, Setting};
 use switchyard_api::scenario::model::Model;
 use switchyard_api::scenario::{Note, RunConfig};
@@ -62,10 +62,9 @@ impl LaneSessions {
     ) -> Result<Self, RaceError> {
         let lane = |lane: race::LaneConfig| {
             let name = lane.setting.name;
-            let notes =
-                if program::is_small() { Rc::default() } else { lane.config.notes().into() };
-            let is_system = !program::is_small()
-                && PictureKind::from_model(&Model::new(&lane.config)) == PictureKind::System;
+            let notes = notes_of_config(&lane.config);
+            let is_system =
+                PictureKind::from_model(&Model::new(&lane.config)) == PictureKind::System;
             let recording =
                 if is_system { Recording::new(lane.config.clone(), None) } else { None };
             let session = Session::from_config_with_event_limit(lane.config, EVENTS_MAX)
@@ -93,7 +92,7 @@ impl LaneSessions {
     pub fn seek(&mut self, to: Time, is_out_of_time: &mut impl FnMut() -> bool) -> bool {
         for index in 0..self.lanes.len() {
             // The recording comes first, because `are_at` asks only the sessions.
-            if let Some(recording) = program::unless_trimmed(self.lanes[index].recording.as_mut())
+            if let Some(recording) = &mut self.lanes[index].recording
                 && !recording.catch_up(to, is_out_of_time)
             {
                 return false;
@@ -187,7 +186,7 @@ impl LaneSessions {
                 notes: Rc::clone(&lane.notes),
                 session: Rc::clone(&lane.session),
                 timeline: lane.timeline.clone(),
-                system: program::unless_trimmed(lane.recording.as_mut()).map(system),
+                system: lane.recording.as_mut().map(system),
             }
         };
         self.snapshots = self.lanes.iter_mut().map(snapshot).collect();

@@ -7,7 +7,6 @@
 use super::{BATCH_STEPS, Player, fast_forward::NotableTimes};
 use crate::frame::Frame;
 use switchyard_api::clock::Time;
-use switchyard_api::program;
 use switchyard_api::scenario::{RunConfig, Step};
 
 /// The number of steps after which the lookahead gives up. The end of a longer run stays unknown
@@ -97,10 +96,6 @@ impl Player {
     /// Simulates ahead until `is_out_of_time` returns true. Returns whether this call has a new
     /// result to show.
     pub fn advance_lookahead(&mut self, mut is_out_of_time: impl FnMut() -> bool) -> bool {
-        if program::is_small() {
-            return false;
-        }
-
         if self.recordings.is_looking_ahead() {
             return self.recordings.look_ahead(self.playhead(), &mut is_out_of_time);
         }

@@ -1,10 +1,24 @@
 //! A cache for the notes (warnings to the user) about settings that currently have no effect.
 //! Computing them reads every task, so they are reused until the policies may have changed.
 
+use crate::program::Program;
 use std::rc::Rc;
-use switchyard_api::program;
-use switchyard_api::scenario::Note;
+use switchyard_api::scenario::{Note, RunConfig};
 use switchyard_api::session::Session;
+
+/// The entry points of the notes, which a [`Program`] may lack.
+pub(crate) struct NotesTable {
+    of_config: fn(&RunConfig) -> Vec<Note>,
+    update: fn(&mut NotesCache, u32, &Session),
+}
+
+pub(crate) static NOTES: NotesTable =
+    NotesTable { of_config: RunConfig::notes, update: NotesCache::update };
+
+/// Returns the notes about `config` before it runs.
+pub(super) fn notes_of_config(config: &RunConfig) -> Rc<[Note]> {
+    Program::current().notes.map_or_else(Rc::default, |table| (table.of_config)(config).into())
+}
 
 #[derive(Default)]
 pub(super) struct NotesCache {
@@ -16,10 +30,13 @@ pub(super) struct NotesCache {
 
 impl NotesCache {
     pub fn get(&mut self, run: u32, session: &Session) -> Rc<[Note]> {
-        if program::is_small() {
-            return Rc::default();
+        if let Some(table) = Program::current().notes {
+            (table.update)(self, run, session);
         }
+        Rc::clone(&self.notes)
+    }
 
+    fn update(&mut self, run: u32, session: &Session) {
         let scenario = session.model();
         let inputs = session.inputs();
         let now = session.now();
@@ -37,7 +54,6 @@ impl NotesCache {
             }
             *self = Self { key, notes: notes.into() };
         }
-        Rc::clone(&self.notes)
     }
 }
 

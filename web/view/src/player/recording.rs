@@ -3,6 +3,7 @@
 
 use super::BATCH_STEPS;
 use crate::frame::{Confirmation, RunEnd, SpanCache, SystemFrame, SystemRun};
+use crate::program::Program;
 use std::cell::RefCell;
 use std::rc::Rc;
 use std::sync::Arc;
@@ -24,8 +25,25 @@ const AWAITED_STEPS_MAX: u64 = 1_000_000;
 /// The time up to which a run is recorded at least, because the first window is shown from time 0.
 const FIRST_WINDOW_END: Time = Time(MICROS_PER_SECOND);
 
+/// The entry points of recordings, which a [`Program`] may lack.
+pub(crate) struct RecordingTable {
+    start: fn(RunConfig, Option<&Recording>) -> Option<Recording>,
+    run_batch: fn(&mut Recording, Time) -> bool,
+    publish: fn(&mut Recording),
+    build_frame: fn(&mut Recording, Time, &Rc<RefCell<Session>>, BranchId) -> SystemFrame,
+}
+
+pub(crate) static RECORDINGS: RecordingTable = RecordingTable {
+    start: Recording::start,
+    run_batch: Recording::run_batch,
+    publish: Recording::publish,
+    build_frame: Recording::build_frame,
+};
+
 /// A run that is being recorded, or has been.
 pub(super) struct Recording {
+    /// The way to the bulk of the code. A direct call would link it into every program.
+    table: &'static RecordingTable,
     /// The part of the run that frames show.
     pub run: Rc<SystemRun>,
     /// The user's inputs that the run includes.
@@ -41,8 +59,13 @@ pub(super) struct Recording {
 
 impl Recording {
     /// Starts to record `config`. If `replaced` has the same tiers and edges, its history stands in
-    /// until the new run reaches the playhead, so that the picture does not flicker.
+    /// until the new run reaches the playhead, so that the picture does not flicker. Returns `None`
+    /// if `config` is invalid or the program has no recordings.
     pub fn new(config: RunConfig, replaced: Option<&Self>) -> Option<Self> {
+        (Program::current().recordings?.start)(config, replaced)
+    }
+
+    fn start(config: RunConfig, replaced: Option<&Self>) -> Option<Self> {
         let mut world = Box::new(World::from_config(&config).ok()?);
         world.record_system();
         let mut history = world.system_history()?;
@@ -53,6 +76,7 @@ impl Recording {
             history.is_complete = false;
         }
         Some(Self {
+            table: &RECORDINGS,
             run: Rc::new(SystemRun {
                 goals: Goal::all(&config.scenario),
                 config: Rc::new(config),
@@ -91,7 +115,7 @@ impl Recording {
         if !self.is_behind(playhead) {
             return true;
         }
-        while !self.run_batch(playhead.max(FIRST_WINDOW_END)) {
+        while !(self.table.run_batch)(self, playhead.max(FIRST_WINDOW_END)) {
             if is_out_of_time() {
                 return false;
             }
@@ -102,20 +126,32 @@ impl Recording {
     /// Simulates towards the end until `is_out_of_time` returns true. Returns whether the lookahead
     /// has finished or given up.
     pub fn look_ahead(&mut self, is_out_of_time: &mut dyn FnMut() -> bool) -> bool {
-        while self.can_look_ahead() && !self.run_batch(Time::NEVER) && !is_out_of_time() {}
+        while self.can_look_ahead()
+            && !(self.table.run_batch)(self, Time::NEVER)
+            && !is_out_of_time()
+        {}
         !self.can_look_ahead()
     }
 
     /// Returns the run as far as it is known, once that covers `playhead`.
     pub fn run_at(&mut self, playhead: Time) -> Rc<SystemRun> {
         if !self.is_behind(playhead) {
-            self.publish();
+            (self.table.publish)(self);
         }
         Rc::clone(&self.run)
     }
 
     /// Returns the system at `now`, without a previous design. The recording is that of `branch`.
     pub fn frame(
+        &mut self,
+        now: Time,
+        session: &Rc<RefCell<Session>>,
+        branch: BranchId,
+    ) -> SystemFrame {
+        (self.table.build_frame)(self, now, session, branch)
+    }
+
+    fn build_frame(
         &mut self,
         now: Time,
         session: &Rc<RefCell<Session>>,

@@ -8,7 +8,6 @@ use super::recording::Recording;
 use crate::frame::{Confirmation, SystemFrame};
 use std::rc::Rc;
 use switchyard_api::clock::Time;
-use switchyard_api::program;
 use switchyard_api::scenario::{RunConfig, Scenario};
 use switchyard_api::session::{BranchId, Session};
 use switchyard_api::subject::PictureKind;
@@ -134,8 +133,7 @@ impl Player {
     }
 
     pub(super) fn shows_system(&self) -> bool {
-        !program::is_small()
-            && (self.recordings.is_designing || self.picture_kind == PictureKind::System)
+        self.recordings.is_designing || self.picture_kind == PictureKind::System
     }
 
     /// Resets the player for the edited design that the session now has, and seeks to `at`.
@@ -200,10 +198,6 @@ impl Player {
     /// Records up to the playhead until `is_out_of_time` returns true. Returns whether all
     /// recordings have arrived.
     pub(super) fn catch_up_recordings(&mut self, is_out_of_time: &mut dyn FnMut() -> bool) -> bool {
-        if program::is_small() {
-            return true;
-        }
-
         self.sync_recordings();
         let playhead = self.playhead();
         self.recordings.iter_mut().all(|recording| recording.catch_up(playhead, is_out_of_time))

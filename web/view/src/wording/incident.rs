@@ -9,7 +9,6 @@ use switchyard_api::failure::Failure;
 use switchyard_api::guard::{Circuit, Guard};
 use switchyard_api::heal::{Heal, Remedy};
 use switchyard_api::policy::Family;
-use switchyard_api::program;
 use switchyard_api::trace::{ReconfiguredPart, ResilienceEvent, ResilienceMessage, Site};
 
 /// Describes an `incident` that occurred at `site` (a client, gateway or node). Names come from
@@ -20,7 +19,6 @@ pub fn describe_incident(
     site: Site,
     incident: ResilienceEvent,
 ) -> String {
-    program::never_in_small("clients or supervision");
     let location = site_name(frame, lang, site);
     let explain = |reason| {
         let [_, explanation] = failure_label_and_explanation(reason);
