@@ -1,13 +1,35 @@
 // Guesses from a page's address whether the small program (web/small) can show it. That program knows best and asks for the
 // playground if it cannot, so a wrong guess costs only a download.
 
+// Start of the lists that tests/suite/small_program.rs generates from web/view/src/program.rs.
 /** The built-in scenarios that the small program runs, and whose own picture is the cluster picture. */
 const CLUSTER_PICTURE_SCENARIOS = [
-  "chained", "chained-stable", "disruptive-rejoiner", "first-election", "growing", "leader-crash", "partition", "pre-vote",
-  "raft-sandbox", "reads-index", "reads-lease", "reads-stale", "split-vote", "stale-leader", "transfer",
+  "chained",
+  "chained-stable",
+  "disruptive-rejoiner",
+  "first-election",
+  "growing",
+  "leader-crash",
+  "partition",
+  "pre-vote",
+  "raft-sandbox",
+  "reads-index",
+  "reads-lease",
+  "reads-stale",
+  "split-vote",
+  "stale-leader",
+  "transfer",
 ];
 /** The built-in scenarios that it runs, but whose own picture it lacks. */
-const STAGE_ONLY_SCENARIOS = ["corrupt-disk", "figure-8", "log-repair", "lying-disk", "snapshot"];
+const STAGE_ONLY_SCENARIOS = [
+  "corrupt-disk",
+  "figure-8",
+  "log-repair",
+  "lying-disk",
+  "snapshot",
+];
+// End of the generated lists.
+
 /** The values of `story` that name the opening story. */
 const OPENING_STORY = ["", "raft"];
 /** The views that are no panels. */

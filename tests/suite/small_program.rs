@@ -1,6 +1,10 @@
 //! Tests that the small program runs and draws its scenarios as the playground does, and that the
 //! loader knows which those are. The end-to-end tests compare the two programs in a browser.
+//!
+//! `BLESS=1 cargo test -p switchyard-tests --test suite small_program::the_loader` writes the lists
+//! of scenarios into `static/loader/choice.js`.
 
+use std::fs;
 use switchyard_api::balance::Balance;
 use switchyard_api::clock::{Duration, Time};
 use switchyard_api::consensus::Consensus;
@@ -25,7 +29,10 @@ use switchyard_view::player::Player;
 use switchyard_view::program::Program;
 use switchyard_view::text::Lang;
 
-const LOADER: &str = include_str!("../../static/loader/choice.js");
+const LOADER: &str = concat!(env!("CARGO_MANIFEST_DIR"), "/../static/loader/choice.js");
+/// The lines of the loader between which its lists are generated.
+const LISTS_START: &str = "// Start of the lists that tests/suite/small_program.rs generates from web/view/src/program.rs.\n";
+const LISTS_END: &str = "// End of the generated lists.\n";
 
 fn in_small_program<T>(work: impl FnOnce() -> T) -> T {
     program::set_small(true);
@@ -39,17 +46,15 @@ fn fits(pairs: &[(&str, &str)]) -> bool {
     in_small_program(|| EmbedOptions::read(value).is_ok_and(|it| it.fits_small_program()))
 }
 
-/// Returns the strings of the loader's array `name`, in alphabetical order.
-fn loader_list(name: &str) -> Vec<&'static str> {
-    let (_, rest) = LOADER.split_once(&format!("const {name} = [")).expect("the list exists");
-    let (list, _) = rest.split_once(']').expect("the list ends");
-    let mut keys: Vec<_> = list.split('"').skip(1).step_by(2).collect();
+/// Returns the JavaScript that declares the array `name` of `keys`, in alphabetical order.
+fn declare_list(comment: &str, name: &str, mut keys: Vec<&str>) -> String {
     keys.sort_unstable();
-    keys
+    let lines: Vec<_> = keys.iter().map(|key| format!("  \"{key}\",\n")).collect();
+    format!("/** {comment} */\nconst {name} = [\n{}];\n", lines.concat())
 }
 
-#[test]
-fn the_loader_lists_the_scenarios_that_the_small_program_shows() {
+/// Returns the loader's lists of the scenarios that the small program shows.
+fn generate_lists() -> String {
     let mut with_picture = Vec::new();
     let mut stage_only = Vec::new();
     for (key, _) in builtin::ALL_TITLES {
@@ -59,13 +64,33 @@ fn the_loader_lists_the_scenarios_that_the_small_program_shows() {
             stage_only.push(*key);
         }
     }
-    with_picture.sort_unstable();
-    stage_only.sort_unstable();
 
-    assert_eq!(
-        [loader_list("CLUSTER_PICTURE_SCENARIOS"), loader_list("STAGE_ONLY_SCENARIOS")],
-        [with_picture, stage_only]
+    let with_picture = declare_list(
+        "The built-in scenarios that the small program runs, and whose own picture is the cluster picture.",
+        "CLUSTER_PICTURE_SCENARIOS",
+        with_picture,
     );
+    let stage_only = declare_list(
+        "The built-in scenarios that it runs, but whose own picture it lacks.",
+        "STAGE_ONLY_SCENARIOS",
+        stage_only,
+    );
+    with_picture + &stage_only
+}
+
+#[test]
+fn the_loader_lists_the_scenarios_that_the_small_program_shows() {
+    let loader = fs::read_to_string(LOADER).expect("the loader is readable");
+    let (before, rest) = loader.split_once(LISTS_START).expect("the lists have their first line");
+    let (stored, after) = rest.split_once(LISTS_END).expect("the lists have their last line");
+    let generated = generate_lists();
+
+    if std::env::var_os("BLESS").is_some() {
+        let loader = [before, LISTS_START, &generated, LISTS_END, after].concat();
+        fs::write(LOADER, loader).expect("the loader is writable");
+    } else {
+        assert_eq!(stored, generated, "choice.js is out of date: run this test with BLESS=1");
+    }
 }
 
 #[test]
