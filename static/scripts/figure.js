@@ -167,9 +167,10 @@ class SwitchyardFigure extends HTMLElement {
   }
 
   // The reader has asked for the figure, and need not press play as well. An exercise waits until its task has been read,
-  // and a figure without controls could not be paused.
+  // and a figure without controls could not be paused. Playing would also leave the moment that the author chose with `at`.
   #startAndPlay() {
-    const waits = this.#isOff("autoplay") || this.#isOff("controls") || this.hasAttribute("exercise") || this.hasAttribute("story") || this.hasAttribute("raft") || this.#isOfLaboratory();
+    const keepsMoment = this.hasAttribute("at") && !this.#is("autoplay");
+    const waits = keepsMoment || this.#isOff("autoplay") || this.#isOff("controls") || this.hasAttribute("exercise") || this.hasAttribute("story") || this.hasAttribute("raft") || this.#isOfLaboratory();
     if (waits || matchMedia("(prefers-reduced-motion: reduce)").matches) this.#try();
     else this.play().catch(() => {});
   }

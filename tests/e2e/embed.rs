@@ -105,6 +105,41 @@ async fn cross_origin_page_shows_and_controls_a_figure_and_receives_its_events()
 }
 
 #[tokio::test]
+async fn a_started_figure_stays_at_its_moment_unless_it_has_autoplay() -> Result<()> {
+    /// Script that presses the start button, which may be hidden or disabled under `autoplay`.
+    const START: &str = "
+        const figure = document.querySelector('switchyard-figure') ?? document.querySelector('div[data-switchyard]').figure;
+        figure.shadowRoot.querySelector('button').click()";
+
+    with_page("a_started_figure", async |page| {
+        let snippet = format!(
+            "<div data-switchyard=leader-crash data-at=3s><script async src=\"{}embed.js\"></script></div>",
+            page.address
+        );
+        let cases = [
+            (snippet, false),
+            (figure_element_html(page, "scenario=leader-crash at=3s"), false),
+            (figure_element_html(page, "scenario=leader-crash at=3s autoplay"), true),
+            (figure_element_html(page, "scenario=leader-crash"), true),
+        ];
+        for (index, (html, plays)) in cases.into_iter().enumerate() {
+            let host = ThirdPartySite::serve(&format!("moment-{index}"), "", &html)?;
+            page.client.goto(&host.server.address()).await?;
+            page.wait_for_js("the element", "customElements.get('switchyard-figure')").await?;
+            page.evaluate::<()>(START, Vec::new()).await?;
+
+            let state = call_figure(page, "state()").await?["value"].take();
+            ensure!(state["playing"] == json!(plays), "{html}: {}", state["playing"]);
+            if !plays {
+                ensure!(state["view"]["now"] == json!("3s"), "{html}: {}", state["view"]["now"]);
+            }
+        }
+        Ok(())
+    })
+    .await
+}
+
+#[tokio::test]
 #[ignore = "with --all"]
 async fn commands_to_a_scripted_figure_take_effect_at_the_requested_time() -> Result<()> {
     with_page("scripted_figure", async |page| {
