@@ -17,6 +17,8 @@ const words = {
   en: { ready: "A new version is ready.", reload: "Reload", later: "Not now" },
   zh: { ready: "新版本已就绪。", reload: "重新加载", later: "暂不" },
 };
+/** How long the host may take to say whether it has a file. The loader reports a failed download only after that. */
+const HOST_TIMEOUT_MS = 10_000;
 
 /**
  * Shows the offer, unless it is there.
@@ -53,11 +55,15 @@ export function offer(prepare) {
 /**
  * Asks the host about a file of this version that did not load. If it is gone, the site was deployed anew.
  * @param {string} address
+ * @returns {Promise<boolean>} whether the file is gone, and the new version was offered
  */
 export async function missing(address) {
-  const answer = await fetch(address, { method: "HEAD", cache: "no-store" }).catch(() => undefined);
+  const signal = AbortSignal.timeout(HOST_TIMEOUT_MS);
+  const answer = await fetch(address, { method: "HEAD", cache: "no-store", signal }).catch(() => undefined);
   // Object stores say 403 of what they do not have.
-  if (answer && [403, 404, 410].includes(answer.status)) offer(forget);
+  const isGone = answer !== undefined && [403, 404, 410].includes(answer.status);
+  if (isGone) offer(forget);
+  return isGone;
 }
 
 /** The offline copy is of a version that can no longer be completed. */

@@ -17,9 +17,6 @@ const PACKING_RATIO = 3.4;
  * @property {(bytes: number) => void} [onBytes] So much has come, here or in the page that holds the lock.
  */
 
-/** A host's answer that is not the program. */
-export class Refused extends Error {}
-
 /**
  * @param {string} address
  * @param {Watcher} [watcher]
@@ -93,7 +90,7 @@ async function download(address, onBytes) {
 /** @param {string | URL} address */
 async function body(address) {
   const response = (await takeBegunDownload(`${address}`)) ?? (await fetch(address));
-  if (!response.ok || !response.body) throw new Refused(`${response.status}: ${address}`);
+  if (!response.ok || !response.body) throw new Error(`${response.status}: ${address}`);
   return response.body;
 }
 

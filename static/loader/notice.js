@@ -36,11 +36,14 @@ export function showFailureNotice(error, onRetry) {
   const retryButton = createPart("button", { type: "button", "data-testid": "retry-playground" }, retry);
   retryButton.addEventListener("click", onRetry);
   const closeButton = createPart("button", { type: "button", "data-testid": "decline-playground" }, close);
-  closeButton.addEventListener("click", () => {
-    hideNotice();
-    dispatchEvent(new Event("switchyard-playground-declined"));
-  });
+  closeButton.addEventListener("click", declinePlayground);
   display("failed", message, retryButton, closeButton);
+}
+
+/** Hides the notice, and tells the small program to drop what was waiting for the playground. */
+export function declinePlayground() {
+  hideNotice();
+  dispatchEvent(new Event("switchyard-playground-declined"));
 }
 
 export function hideNotice() {

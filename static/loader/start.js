@@ -2,8 +2,8 @@
 // If the small program meets something that it lacks, it asks for the playground, which then takes over its run.
 // What is thrown before a program has drawn its page, boot.js shows with a button to retry.
 import { suitsSmallProgram } from "./choice.js";
-import { Refused, cached, compiled } from "./download.js";
-import { hideNotice, showFailureNotice, showNotice, updateNotice } from "./notice.js";
+import { cached, compiled } from "./download.js";
+import { declinePlayground, hideNotice, showFailureNotice, showNotice, updateNotice } from "./notice.js";
 import { beginWaiting, endWaiting, isWaiting, showProgress, showSubject } from "./waiting.js";
 
 /** How long the small program has the line to itself before the playground is fetched in advance, in milliseconds. */
@@ -15,6 +15,8 @@ const isEmbedded = document.documentElement.hasAttribute("data-embed");
 
 /** A wasm program with its glue code. */
 class Program {
+  /** Whether the last start failed because a new version of the site has replaced the program. */
+  isReplaced = false;
   /** @type {Promise<[WebAssembly.Module, any]> | undefined} */
   #download;
   #failureCount = 0;
@@ -55,14 +57,23 @@ class Program {
    */
   async start(onProgress, onMiss) {
     this.#onProgress = onProgress;
+    this.isReplaced = false;
     if (this.#share !== undefined) onProgress(this.#share);
-    const [module, bindings] = await this.load(onMiss).catch((error) => {
-      if (error instanceof Refused) Reflect.get(window, "switchyardSite")?.missing(this.wasm);
+    const [module, bindings] = await this.load(onMiss).catch(async (error) => {
+      this.isReplaced = await this.#offerNewVersion();
       throw error;
     });
     await bindings.default({ module_or_path: module });
     Object.assign(window, { wasmBindings: bindings });
     document.documentElement.dataset.program = this.name;
+  }
+
+  /** Offers the new version of the site if the host no longer has a file of the program. Returns whether it did. */
+  async #offerNewVersion() {
+    // Either file may fail first, and the error of an import does not tell a missing file from a lost connection.
+    const site = Reflect.get(window, "switchyardSite");
+    const answers = await Promise.all([this.script, this.wasm].map((address) => site?.missing(address).catch(() => false)));
+    return answers.includes(true);
   }
 
   /** Reports each whole percent. @param {number} share */
@@ -108,7 +119,9 @@ async function handOver() {
     isHandingOver = false;
     dispatchEvent(new Event("switchyard-playground-failed"));
     if (isWaiting()) throw error;
-    showFailureNotice(error, handOver);
+    // No retry can fetch a program that is gone, and the offer of the new version is already shown.
+    if (playground.isReplaced) declinePlayground();
+    else showFailureNotice(error, handOver);
   }
 }
 

@@ -243,6 +243,32 @@ async fn after_a_new_deployment_the_page_offers_to_reload_and_keeps_its_run() ->
 
 #[tokio::test]
 #[ignore = "with --all"]
+async fn after_a_new_deployment_the_small_program_offers_to_reload() -> Result<()> {
+    let folder = copy_site_under(&site::dist_dir(&workspace_root()?), "deployment-small", "")?;
+    let server = Server::start(&folder, 0)?;
+    with_page_at("loading_deployment_small", server.address(), async |page| {
+        page.add_init_script(crate::small_program::SAVE_DATA).await?;
+        page.load("play/#game=1").await?;
+        page.find("game-level").await?;
+        page.wait_for_js("the small program", "one('[data-program=small]')").await?;
+
+        let is_playground =
+            |file: &&std::path::PathBuf| file.to_string_lossy().contains("switchyard-web-");
+        list_files(&folder)?.iter().filter(is_playground).try_for_each(fs::remove_file)?;
+        page.click("menu").await?;
+
+        let prompt =
+            page.wait_for("the offer", async || crate::offline::update_prompt(page).await).await?;
+        ensure!(prompt == "A new version is ready.", "{prompt}");
+        page.wait_for_js("no notice about the network", "!one('.program-notice')").await?;
+        // The browser's console errors about the missing files are expected.
+        page.console_problems().await.map(drop)
+    })
+    .await
+}
+
+#[tokio::test]
+#[ignore = "with --all"]
 async fn a_link_with_a_script_blocks_on_no_request() -> Result<()> {
     with_page("loading_script", async |page| {
         switchyard_script::install();

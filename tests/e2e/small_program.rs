@@ -23,7 +23,7 @@ const STORY_STEPS: usize = 8;
 
 const PROBE: &str = include_str!("small_program/probe.js");
 /// Script that asks for little data, so that `play/` does not fetch the playground in advance.
-const SAVE_DATA: &str =
+pub const SAVE_DATA: &str =
     "Object.defineProperty(navigator, 'connection', { value: { saveData: true } })";
 /// Script that hides the small program from the loader.
 const HIDE_SMALL_PROGRAM: &str = "
