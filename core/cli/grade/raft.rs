@@ -15,6 +15,9 @@ use switchyard_text::Language;
 
 /// The name of the exercise that has all stages.
 pub const ALL_STAGES: &str = "raft";
+/// The minimum length after the prefix of a fragment that has no `#`. Any link with code is longer,
+/// and a file name such as `r1.zip` is shorter.
+const BARE_PAYLOAD_BYTES_MIN: usize = 40;
 
 /// The results of one source, which the first thread that needs them computes.
 type SharedResults = Arc<OnceLock<Result<Vec<TestResult>, String>>>;
@@ -159,10 +162,15 @@ impl Grader for RaftGrader<'_> {
     }
 }
 
-/// Returns the fragments of the links to a student's code in `text`.
+/// Returns the fragments of the links to a student's code in `text`, with or without a `#` before
+/// them.
 fn fragments(text: &str) -> impl Iterator<Item = &str> {
-    text.split('#').skip(1).filter(|rest| rest.starts_with(LINK_PREFIX)).map(|rest| {
-        let is_in_link = |ch: char| ch.is_ascii_alphanumeric() || "-_.".contains(ch);
-        rest.split(|ch| !is_in_link(ch)).next().unwrap_or_default().trim_end_matches('.')
-    })
+    text.split(|ch: char| !ch.is_ascii_alphanumeric() && !"-_.#".contains(ch))
+        .flat_map(|word| word.split('#').enumerate())
+        .filter_map(|(index, part)| {
+            let payload = part.strip_prefix(LINK_PREFIX)?.trim_end_matches('.');
+            let follows_hash = index > 0;
+            let may_be_file_name = payload.len() < BARE_PAYLOAD_BYTES_MIN || payload.contains('.');
+            (follows_hash || !may_be_file_name).then(|| part.trim_end_matches('.'))
+        })
 }

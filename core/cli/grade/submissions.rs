@@ -159,8 +159,12 @@ fn read_entries(
     is_only_argument: bool,
     notes: &mut Notes,
 ) -> Vec<Entry> {
+    // Only the grader knows all forms of its answers. A link or a code that it does not accept is
+    // still no file name, and the grader says what is wrong with it.
     if !Path::new(argument).exists()
-        && (link::is_link(argument) || exercise::exercise_name_in_code(argument).is_some())
+        && (grader.is_answer(argument)
+            || link::is_link(argument)
+            || exercise::exercise_name_in_code(argument).is_some())
     {
         let name = hint::truncate_chars(argument, 60);
         let file = File { path: name.clone(), bytes: Ok(argument.into()) };

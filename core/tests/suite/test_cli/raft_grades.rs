@@ -86,6 +86,41 @@ fn link_to(source: &str) -> String {
 }
 
 #[test]
+fn each_form_of_a_link_is_graded_as_an_argument_and_in_a_file() {
+    let folder = Folder::new();
+    for (source, score) in [(STARTER, 0), (CORRECT, 1)] {
+        let address = link_to(source);
+        let (_, fragment) = address.split_once('#').unwrap();
+        for prefix in ["", "#", "play/index.html#", "https://example.org/play/#"] {
+            let link = format!("{prefix}{fragment}");
+            let rows = grade(&folder, &format!("raft-1 {link} --walks 2"));
+            assert_eq!(rows[0]["score"], score, "{prefix:?} as an argument: {}", rows[0]);
+
+            folder.write_code("link.txt", &link);
+            let rows = grade(&folder, "raft-1 link.txt --walks 2");
+            assert_eq!(rows[0]["score"], score, "{prefix:?} in a file: {}", rows[0]);
+        }
+    }
+}
+
+#[test]
+fn a_damaged_link_and_a_missing_file_are_told_apart() {
+    let folder = Folder::new();
+    let address = link_to(CORRECT);
+    let (_, fragment) = address.split_once('#').unwrap();
+    let damaged = &fragment[..200];
+    for (argument, reason) in [
+        (damaged.to_owned(), "the link is damaged or cut short"),
+        (format!("play/index.html#{damaged}"), "the link is damaged or cut short"),
+        ("r1.zip".to_owned(), "cannot be opened"),
+    ] {
+        let rows = grade(&folder, &format!("raft-1 {argument} --walks 2"));
+        let message = rows[0]["not_read"].as_str().unwrap_or_default();
+        assert!(message.contains(reason), "{argument}: {}", rows[0]);
+    }
+}
+
+#[test]
 fn a_failing_link_in_a_table_gets_its_score() {
     let folder = Folder::new();
     folder.write_code("quiz.csv", &format!("name,answer\nAda,{}\nBo,\n", link_to(STARTER)));
