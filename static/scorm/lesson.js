@@ -36,10 +36,10 @@ export function restore(work, student) {
   }
 }
 
-/** Removes the figure's drafts, designs and codes that have no student id, since they could be anybody's. */
+/** Removes the figure's drafts, designs, moves and codes that have no student id, since they could be anybody's. */
 export function forgetAnonymousWork() {
   try {
-    const keys = Object.keys(localStorage).filter((key) => /^switchyard\.(typed\.)?(script|code|solution\.v1|design\.v1)-[^@]*$/.test(key));
+    const keys = Object.keys(localStorage).filter((key) => /^switchyard\.(typed\.)?(script|code|solution\.v1|design\.v1|turns\.v1)-[^@]*$/.test(key));
     for (const key of keys) localStorage.removeItem(key);
   } catch {
     // A browser without storage has none.

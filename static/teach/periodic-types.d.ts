@@ -53,7 +53,7 @@ export interface Page {
   host: Element;
   lang: "en" | "zh";
   isShown(): boolean;
-  /** Sends a request to web/src/modes/jobs/periodic.rs. */
+  /** Sends a request to web/src/modes/jobs/view/periodic.rs. */
   request(name: "address" | "share" | "copy" | "watch" | "jobs", text?: string): void;
   /** Makes the plan the playground's run, and returns its bars. */
   run(plan: Plan): unknown[];

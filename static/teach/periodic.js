@@ -1,5 +1,5 @@
 // The playground's periodic tasks: reads the address, and shows the table or a question for practice.
-// web/src/modes/jobs/periodic.rs loads this script on first use, and runs the simulator for it.
+// web/src/modes/jobs/view/periodic.rs loads this script on first use, and runs the simulator for it.
 import { POLICIES, TASKS_MAX, blankRow, practiceKey } from "./periodic-parts.js";
 import { showPractice } from "./periodic-practice.js";
 import { lastTable, showTable } from "./periodic-table.js";

@@ -17,8 +17,18 @@ type Sources = BTreeMap<Module, String>;
 
 #[test]
 fn page_modules_are_layered() {
-    let layers =
-        ["state", "widgets", "boards", "stage", "panels", "inspector", "dialogs", "shell", "modes"];
+    let layers = [
+        "state",
+        "widgets",
+        "boards",
+        "stage",
+        "panels",
+        "inspector",
+        "dialogs",
+        "shell",
+        "overlays",
+        "modes",
+    ];
     assert_eq!(layering_violations(&read_sources("../web/src"), &layers), [""; 0]);
 }
 

@@ -5,11 +5,6 @@
 //! [`switchyard_view::worker`] defines the messages. A worker runs its jobs one after another
 //! and can be terminated at any time, so there is nothing to clean up and cancelling never blocks.
 
-mod experiments;
-mod search;
-
-pub use experiments::Experiments;
-pub use search::SearchPool;
 pub use switchyard_view::worker::{WorkerJob, WorkerMessage, cluster};
 
 use cluster::ClusterQuestion;

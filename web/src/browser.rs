@@ -3,11 +3,10 @@
 
 pub mod save;
 
-// `read` reads the files that the user opens, and `store` writes to local storage.
+// `read` reads the files that the user opens.
 pub use switchyard_browser::{
-    ResizeWatcher, copy_to_clipboard, document, focus_first, load_stored, prefers_dark,
-    prefers_reduced_motion, query_element, read, remove_stored, root_element, store, try_store,
-    window,
+    ResizeWatcher, copy_to_clipboard, document, focus_first, load_all_stored, prefers_dark,
+    prefers_reduced_motion, query_element, read, remove_stored, root_element, try_store, window,
 };
 
 use gloo_timers::callback::Timeout;
@@ -95,6 +94,14 @@ pub fn focus_page() {
     let _ = focused_element().map(|focused| focused.unchecked_into::<HtmlElement>().blur());
 }
 
+/// Takes the focus from a field, which then reports what has been typed into it.
+pub fn end_edit() {
+    if focus_matches("input, textarea") {
+        // If the browser refuses, the field keeps the focus.
+        let _ = focused_element().map(|field| field.unchecked_into::<HtmlElement>().blur());
+    }
+}
+
 /// Returns whether the document has an element with `id`.
 pub fn element_exists(id: &str) -> bool {
     document().is_some_and(|document| document.get_element_by_id(id).is_some())
@@ -111,6 +118,15 @@ pub fn select_and_copy(selector: &str) -> Option<()> {
     let target = query_element(selector)?;
     window()?.get_selection().ok()??.select_all_children(&target).ok()?;
     document()?.unchecked_into::<web_sys::HtmlDocument>().exec_command("copy").ok()?.then_some(())
+}
+
+/// Returns the key's name as written in `ACTIONS`. `Shift+` is added only for keys that are not
+/// characters.
+pub fn key_name(key: &str, shift: bool) -> String {
+    if key.chars().count() == 1 {
+        return key.to_ascii_lowercase();
+    }
+    if shift { format!("Shift+{key}") } else { key.to_owned() }
 }
 
 /// Clicks on the element with this id.

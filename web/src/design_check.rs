@@ -3,48 +3,39 @@
 //! The page runs the seeds itself, in short slices. A web worker would first have to download the
 //! engine, and a figure that is saved as a single file has none.
 
-use crate::browser;
-use gloo_timers::callback::Timeout;
 use switchyard_api::exercise::{SeedResult, SeedRun};
 use switchyard_api::scenario::{Problem, RunConfig};
-use yew::Callback;
 
 /// Time for which the page simulates before it yields to the browser, in milliseconds.
 const SLICE_MS: f64 = 30.0;
 /// Number of simulation steps between two looks at the clock.
 const STEPS_PER_BATCH: u64 = 200;
 
-/// A check in progress. Dropping it cancels the check.
+/// A check in progress.
 pub struct DesignCheck {
     config: RunConfig,
     seeds: Vec<u64>,
     results: Vec<SeedResult>,
     /// The run of the first seed that has no result.
     run: Option<SeedRun>,
-    on_due: Callback<()>,
-    timer: Option<Timeout>,
 }
 
 impl DesignCheck {
-    /// Starts running `config` with each of `seeds`. The owner answers every call of `on_due` with
-    /// [`Self::advance`].
-    pub fn start(config: RunConfig, seeds: Vec<u64>, on_due: Callback<()>) -> Self {
-        let mut check = Self { config, seeds, results: Vec::new(), run: None, on_due, timer: None };
-        check.schedule();
-        check
+    /// Prepares to run `config` with each of `seeds`.
+    pub fn new(config: RunConfig, seeds: Vec<u64>) -> Self {
+        Self { config, seeds, results: Vec::new(), run: None }
     }
 
-    /// Runs one slice, and returns whether a seed has ended.
+    /// Runs one slice, and returns whether a seed has ended. `stopwatch` gives milliseconds.
     ///
     /// # Errors
     /// Returns the reason why the design cannot be run.
-    pub fn advance(&mut self) -> Result<bool, Problem> {
+    pub fn advance(&mut self, stopwatch: fn() -> f64) -> Result<bool, Problem> {
         let Some(&seed) = self.seeds.get(self.results.len()) else { return Ok(false) };
-        let deadline = browser::now_ms() + SLICE_MS;
-        self.schedule();
+        let deadline = stopwatch() + SLICE_MS;
         self.config.scenario.seed = seed;
         let mut run = self.run.take().map_or_else(|| SeedRun::new(&self.config), Ok)?;
-        while browser::now_ms() < deadline {
+        while stopwatch() < deadline {
             if let Some(result) = run.advance(STEPS_PER_BATCH)? {
                 self.results.push(result);
                 return Ok(true);
@@ -62,10 +53,5 @@ impl DesignCheck {
     /// Returns whether every seed has its result.
     pub fn is_complete(&self) -> bool {
         self.results.len() == self.seeds.len()
-    }
-
-    fn schedule(&mut self) {
-        let on_due = self.on_due.clone();
-        self.timer = Some(Timeout::new(0, move || on_due.emit(())));
     }
 }

@@ -3,5 +3,5 @@
 fn main() {
     // The interpreter of policy scripts is a separate file, next to the web worker's.
     switchyard_script_loader::install(switchyard_script_loader::source_beside_worker);
-    wasm_bindgen_futures::spawn_local(switchyard_web::start());
+    wasm_bindgen_futures::spawn_local(switchyard_web::programs::playground::start());
 }

@@ -1,17 +1,14 @@
-//! Views that replace the stage (the animated drawing of the system) or appear next to it.
+//! The modes, each of which fills the page between its bars.
+//!
+//! A mode is a file and a folder. The file has its function `open` and its implementation of
+//! [`Mode`](crate::page::Mode). Its state is private, and a line in a program's table names it; see
+//! [`crate::programs`].
 
-// One workload under several sets of policies.
-pub mod race;
-pub mod compare;
-pub mod protocols;
-pub mod jobs;
-pub mod cluster;
-pub mod exercise;
-pub mod script;
-pub mod builder;
 pub mod brief;
+pub mod builder;
+pub mod cluster;
 pub mod game;
+pub mod jobs;
 pub mod own_raft;
-// Presentation mode.
-pub mod present;
+pub mod script;
 pub mod story;

@@ -51,11 +51,12 @@ pub fn show(info: &PanicHookInfo<'_>) {
             .try_borrow()
             .map_or_else(|_| Vec::new(), |actions| actions.iter().cloned().collect::<Vec<_>>())
     });
+    let address = page_url::current();
     let report = format!(
         "Switchyard {}\n{info}\nseed: {}\naddress: {}\nlast actions:\n  {}\n",
         env!("CARGO_PKG_VERSION"),
         SEED.get(),
-        page_url::url_with_fragment(&page_url::fragment()),
+        address.with_fragment(&address.fragment),
         actions.unwrap_or_default().join("\n  "),
     );
     if let Some(document) = browser::document() {

@@ -9,6 +9,7 @@ pub mod timeline;
 pub mod timeline_marks;
 // A notice with one action, at the foot of the page.
 pub mod offer;
+pub mod storage_notice;
 // Announcements for screen readers.
 pub mod announcer;
 pub mod keyboard;

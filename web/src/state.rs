@@ -1,33 +1,27 @@
-//! The state of the page besides the run, the commands that change it, and the [`Scene`] that
-//! components get. No markup.
+//! The state that all modes share besides the run, the commands that change it, and the [`Scene`]
+//! that components get. No markup.
 
 mod direction;
 mod selection;
+pub mod storage;
+pub mod draft;
 mod layout;
 // One workload under several sets of policies.
 pub mod race;
-pub mod jobs;
-pub mod practice;
 // A scenario's one adjustable parameter.
 pub mod knob;
 pub mod cluster;
 pub mod column_mapping;
 pub mod database;
-pub mod draft;
 pub mod exercise;
-pub mod script;
-pub mod builder;
-pub mod brief;
-pub mod game;
-pub mod own_raft;
 // Presentation mode.
 pub mod present;
-pub mod story;
+pub mod recorder;
 pub mod saved;
 // Prompts that offer to restore or export a run.
 pub mod offer;
 pub mod picture;
-mod mode;
+pub mod mode;
 mod ui;
 mod command;
 mod scene;
@@ -37,10 +31,9 @@ pub mod share;
 pub use command::Command;
 pub use direction::Direction;
 pub use layout::Layout;
-pub use mode::{Mode, Overlay};
-pub use scene::{Scene, filter_callback};
+pub use scene::{Extras, Scene, filter_callback};
 // `data-about` is the HTML attribute that lists the entities that an element concerns.
 pub use selection::{
     SelectedItem, Selection, data_about_for_event, data_about_token, parse_data_about_token,
 };
-pub use ui::{Banner, Dialog, Pane, Ui};
+pub use ui::{Banner, Dialog, Overlay, Pane, Ui};

@@ -26,3 +26,6 @@ pub mod reconcile;
 pub mod drawing;
 pub mod plot;
 pub mod animation_frame;
+pub mod fault_bars;
+// The field for a script or a Raft node.
+pub(crate) mod code;

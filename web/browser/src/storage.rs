@@ -1,11 +1,27 @@
 //! Access to `localStorage`, with the key prefix that all pages of the site share.
 
 use crate::window;
+use std::rc::Rc;
 use web_sys::Storage;
 
 /// Returns the value stored under `key`.
 pub fn load_stored(key: &str) -> Option<String> {
     storage()?.get_item(&format!("switchyard.{key}")).ok()?
+}
+
+/// Returns all keys of the site with their values.
+pub fn load_all_stored() -> Vec<(String, Rc<str>)> {
+    let mut values = Vec::new();
+    let Some(storage) = storage() else { return values };
+    for index in 0..storage.length().unwrap_or_default() {
+        if let Ok(Some(name)) = storage.key(index)
+            && let Some(key) = name.strip_prefix("switchyard.")
+            && let Ok(Some(value)) = storage.get_item(&name)
+        {
+            values.push((key.to_owned(), value.into()));
+        }
+    }
+    values
 }
 
 /// Stores `value` under `key`, ignoring failure.

@@ -3,5 +3,5 @@
 
 fn main() {
     switchyard_base::program::set_small(true);
-    switchyard_web::start_small();
+    switchyard_web::programs::small::start();
 }

@@ -1,103 +1,133 @@
-//! Handling of requests about the table of jobs, in which the user enters a CPU scheduling problem.
-//! The page runs the table's jobs, unless it is empty.
+//! Performs the effects that only the playground has: workers, files and saved runs.
 
-use super::App;
-use crate::browser;
-use crate::modes::jobs::results_tsv;
-use crate::state::jobs::{JobTable, JobsRequest, RESUME_PERIODIC};
-use crate::state::{Command, Mode, SelectedItem};
-use switchyard_api::jobs::periodic;
-use switchyard_api::scenario::RunConfig;
-use switchyard_view::player::Player;
-use switchyard_view::text::Text;
+use super::{App, Msg};
+use crate::background::{self, BackgroundWorker, WorkerJob, WorkerMessage};
+use crate::browser::{self, save};
+use crate::page::{Answer, Job, WorkerId};
+use crate::shell::files;
+use crate::state::Command;
+use crate::state::offer::SaveCommand;
+use crate::state::present::PresentRequest;
+use crate::state::saved::{SavedRun, import, store, tab_locks};
+use gloo_events::EventListener;
+use switchyard_view::library;
+use switchyard_view::text::{Lang, Text};
 use wasm_bindgen_futures::spawn_local;
+use yew::html::Scope;
 
-impl App {
-    pub(super) fn on_jobs_request(&mut self, request: JobsRequest) {
-        match request {
-            JobsRequest::Open => {
-                let is_periodic =
-                    periodic::is_periodic_run(self.player.session().borrow().config());
-                self.open_jobs(is_periodic.then(|| RESUME_PERIODIC.to_owned()));
+/// The workers and the listener that earlier jobs have left running.
+#[derive(Default)]
+pub struct Jobs {
+    workers: Vec<(WorkerId, BackgroundWorker)>,
+    /// The listener that ends a presentation when the browser leaves fullscreen, as on Escape.
+    fullscreen_listener: Option<EventListener>,
+}
+
+impl Jobs {
+    /// Performs `job`. Its results go to `root`, with messages in `lang`.
+    pub fn perform(&mut self, job: Job, lang: Lang, root: &Scope<App>) {
+        match job {
+            Job::Work(worker, job) => {
+                if let Err(error) = self.send(worker, &job, root) {
+                    root.send_message(Answer::Worker(worker, WorkerMessage::Failed(error)));
+                }
             }
-            JobsRequest::Close => {
-                self.ui_mut().mode.return_to_run();
-                self.player.replay();
+            Job::StopWorker(worker) => self.workers.retain(|(id, _)| *id != worker),
+            Job::Fullscreen(is_on) => self.set_fullscreen(is_on, root),
+
+            Job::ReadFiles(files) => files::open(files, root.callback(Msg::from)),
+            Job::ReadRun(file) => files::open_as_run(file, root.callback(Msg::from)),
+            Job::Parse { name, bytes, columns, mapping } => root.send_future(async move {
+                let opened = background::parse_file(&name, &bytes, columns.as_ref()).await;
+                Answer::Parsed(name, Box::new(opened), mapping)
+            }),
+            Job::Download { name, text } => {
+                let result = save::text(&text, &name);
+                root.send_message(Answer::Downloaded(name, result));
             }
-            JobsRequest::Copy => {
-                let text = self.ui.mode.jobs().and_then(|jobs| results_tsv(self.ui.lang, jobs));
-                self.copy_results(text);
+
+            Job::SaveRun(link, name) => root.send_future(async move {
+                Command::Saved(SaveCommand::Saved(store::save(&link, &link.encode(), &name).await))
+            }),
+            Job::PutRun { entry, link, replaces } => {
+                spawn_local(put_run(entry, link, replaces, root.clone()))
             }
-            JobsRequest::CopyText(text) => self.copy_results(Some(text)),
-            JobsRequest::Paste(_, text) if periodic::has_periods(&text) => {
-                let text = String::from(js_sys::encode_uri_component(&text));
-                self.edit_jobs(JobsRequest::SetPeriodic(Some(format!("periodic&paste={text}"))));
-            }
-            JobsRequest::RunPeriodic(plan) => {
-                self.run_to_end(periodic::config(&plan));
-                self.on_run_replaced();
-            }
-            JobsRequest::Paste(row, text) => self.paste_table(row, text),
-            request => self.edit_jobs(request),
+            // If the deletion fails, a run is merely listed once more.
+            Job::DeleteRuns(ids) => spawn_local(async move { drop(store::delete(&ids).await) }),
+            Job::ListRuns => spawn_local(list_runs(root.clone())),
+            Job::LoadRun(entry) => root.send_future(load_run(entry, lang)),
+            Job::ImportRuns(name, bytes) => root.send_future(import_runs(name, bytes, lang)),
+            Job::HoldLock(id) => tab_locks::hold_tab_lock(&id),
         }
     }
 
-    /// Shows the jobs that run, or an example. The `periodic` tasks with an address cover them.
-    pub(super) fn open_jobs(&mut self, periodic: Option<String>) {
-        let current_jobs = JobTable::from_config(self.player.session().borrow().config(), "", None);
-        self.apply_jobs(JobTable { periodic, ..current_jobs.unwrap_or_else(JobTable::example) });
-        // The stage is the page's main area.
-        browser::focus_soon("stage".to_owned());
-    }
-
-    pub(super) fn edit_jobs(&mut self, request: JobsRequest) {
-        let Some(mut jobs) = self.ui.mode.jobs().cloned() else { return };
-        if jobs.change(request) {
-            self.apply_jobs(jobs)
-        } else {
-            self.ui_mut().mode = Mode::Jobs(Box::new(jobs))
+    fn send(&mut self, id: WorkerId, job: &WorkerJob, root: &Scope<App>) -> Result<(), String> {
+        if let Some((_, worker)) = self.workers.iter().find(|(other, _)| *other == id) {
+            return worker.send_job(job);
         }
+        let on_message = root.callback(move |message| Answer::Worker(id, message));
+        self.workers.push((id, BackgroundWorker::start(job, &on_message)?));
+        Ok(())
     }
 
-    /// Shows the table `jobs` and makes its jobs the current run. An empty table leaves the run
-    /// unchanged, and periodic tasks replace it once their script has loaded.
-    pub(super) fn apply_jobs(&mut self, jobs: JobTable) {
-        let (set, _) = jobs.job_set();
-        if !set.jobs.is_empty() && jobs.periodic.is_none() {
-            self.run_to_end(set.config(jobs.method));
+    fn set_fullscreen(&mut self, is_on: bool, root: &Scope<App>) {
+        if is_on && self.fullscreen_listener.is_some() {
+            return;
         }
-        // Close the race, the side-by-side comparison of policies.
-        self.set_race_open(false);
-        self.on_run_replaced();
-        let ui = self.ui_mut();
-        ui.selected = SelectedItem::System;
-        ui.banner = None;
-        ui.mode = Mode::Jobs(Box::new(jobs));
-    }
 
-    /// Copies `text`, and tells the user whether that worked.
-    fn copy_results(&self, text: Option<String>) {
-        let is_copied = text.map(|text| browser::copy_to_clipboard(&text));
-
-        let emit = self.emit.clone();
-        let lang = self.ui.lang;
-        spawn_local(async move {
-            let is_copied = if let Some(is_copied) = is_copied { is_copied.await } else { false };
-            let status_message = lang.translate(if is_copied {
-                Text::EmbedDialogCopied
-            } else {
-                Text::EmbedDialogNotCopied
+        self.fullscreen_listener = None;
+        if is_on && let Some(document) = browser::document() {
+            let root = root.clone();
+            let listener = EventListener::new(&document, "fullscreenchange", move |_| {
+                if !browser::is_fullscreen() {
+                    root.send_message(Command::Present(PresentRequest::End));
+                }
             });
-            emit.emit(Command::ShowToast(status_message));
-        });
-    }
-
-    fn run_to_end(&mut self, config: RunConfig) {
-        if let Ok(player) = Player::new(config) {
-            self.set_unsaved_run_aside();
-            self.player.replace(player);
-            self.player.set_playing(false);
-            self.player.seek(switchyard_api::clock::Time::NEVER);
+            self.fullscreen_listener = Some(listener);
         }
+        browser::set_fullscreen(is_on);
     }
+}
+
+async fn put_run(
+    entry: Box<SavedRun>,
+    link: Option<String>,
+    replaces: Option<String>,
+    root: Scope<App>,
+) {
+    if store::put(&[(SavedRun::clone(&entry), link.as_deref())]).await.is_ok() {
+        if let Some(id) = replaces {
+            drop(store::delete(&[id]).await);
+        }
+    } else if link.is_some() {
+        root.send_message(Answer::RunNotStored(entry));
+    }
+}
+
+async fn list_runs(root: Scope<App>) {
+    if let Ok(listing) = store::list_runs().await {
+        root.send_message(Answer::RunsListed(listing.entries, tab_locks::open_tab_ids().await));
+    }
+}
+
+async fn load_run(entry: Box<SavedRun>, lang: Lang) -> Command {
+    Command::Saved(match store::load_link(&entry.id).await {
+        Ok(text) => {
+            // Load the script interpreter first if the run has a policy script.
+            switchyard_script_loader::preload_if_needed(|| library::probe_for_script(&text)).await;
+            SaveCommand::Open(entry, text)
+        }
+        Err(error) => {
+            SaveCommand::Fail(lang.translate(Text::LinkFailedHere).to_owned(), error.describe(lang))
+        }
+    })
+}
+
+async fn import_runs(name: String, bytes: Vec<u8>, lang: Lang) -> Command {
+    Command::Saved(match import::import_runs(lang, vec![(name.clone(), Ok(bytes))]).await {
+        Ok(message) => SaveCommand::Notify(message),
+        Err(error) => {
+            SaveCommand::Fail(lang.translate_with(Text::FileFailed, &[&name]), error.describe(lang))
+        }
+    })
 }

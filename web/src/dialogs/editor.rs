@@ -1,7 +1,7 @@
 //! The scenario editor, with line numbers, the first error marked at its line, and links to the
 //! manual. Until the text is applied, the run continues and the text is saved as a draft.
 
-use crate::state::draft::Draft;
+use crate::state::draft::{Draft, DraftEdit, DraftId};
 use crate::state::{Command, Scene};
 use crate::widgets::field_link::field_link;
 use crate::widgets::notes;
@@ -18,12 +18,8 @@ pub struct ScenarioEditor {
     /// The YAML of the current run, including manual inputs (the user's actions during the run,
     /// such as crashes).
     original: String,
-    /// The YAML of the scenario without manual inputs, which identifies the scenario that a draft
-    /// belongs to.
-    base: String,
-    draft_key: String,
-    /// Whether the browser stored the last edit.
-    is_draft_saved: bool,
+    /// The draft of the scenario, which is named by its text without manual inputs.
+    draft: Draft,
     /// The path of the scenario field at the caret.
     field: String,
     line_numbers: NodeRef,
@@ -50,21 +46,18 @@ impl Component for ScenarioEditor {
         // keystroke.
         wasm_bindgen_futures::spawn_local(switchyard_script_loader::preload());
         let session = cx.props().frame.session();
-        let base = session.config().to_yaml();
-        let original =
-            if session.inputs().is_empty() { base.clone() } else { session.to_config().to_yaml() };
-        let draft_key = format!(
-            "scenario.{}",
-            switchyard_api::hint::truncate_for_message(session.model().title())
-        );
-        let draft = Draft::find(&draft_key, |draft| draft.base == base);
-        let text = draft.map_or_else(|| original.clone(), |draft| draft.text);
+        let original = if session.inputs().is_empty() {
+            session.config().to_yaml()
+        } else {
+            session.to_config().to_yaml()
+        };
+        let ui = &cx.props().ui;
+        let draft =
+            Draft::read(&ui.storage, DraftId::scenario(session.config(), &ui.lasting_student));
         Self {
-            text,
+            text: draft.text().map_or(&*original, |text| text).to_owned(),
             original,
-            base,
-            draft_key,
-            is_draft_saved: true,
+            draft,
             field: String::new(),
             line_numbers: NodeRef::default(),
             textarea: NodeRef::default(),
@@ -77,16 +70,19 @@ impl Component for ScenarioEditor {
             Msg::Edited => textarea.value(),
             Msg::Discard => self.original.clone(),
             Msg::Apply => {
-                Draft::forget(&self.draft_key, &self.base);
                 cx.props().emit.emit(Command::OpenText(self.text.clone()));
                 return false;
             }
         };
-        if text != self.text && text == self.original {
-            Draft::forget(&self.draft_key, &self.base);
-            self.is_draft_saved = true;
-        } else if text != self.text {
-            self.is_draft_saved = Draft::save(&self.draft_key, &self.base, &text);
+        if text != self.text {
+            let is_original = text == self.original;
+            let edit = match msg {
+                // The button is next to "Apply", so its effect can be taken back.
+                Msg::Discard => DraftEdit::SetAside,
+                _ if is_original => DraftEdit::Discard,
+                _ => DraftEdit::Type((*text).into()),
+            };
+            cx.props().send(Command::Draft(self.draft.id().clone(), edit));
         }
         let field =
             field_at(&text, textarea.selection_start().ok().flatten().unwrap_or_default() as usize);
@@ -97,6 +93,13 @@ impl Component for ScenarioEditor {
     }
 
     fn changed(&mut self, cx: &Context<Self>, old: &Scene) -> bool {
+        // The draft may come from another tab, or from the earlier versions.
+        let draft = Draft::read(&cx.props().ui.storage, self.draft.id().clone());
+        if draft.text() != self.draft.text() {
+            draft.text().map_or(&*self.original, |text| text).clone_into(&mut self.text);
+        }
+        self.draft = draft;
+
         // A new frame must not redraw a text that is being edited.
         cx.props().ui != old.ui
     }
@@ -141,7 +144,11 @@ impl Component for ScenarioEditor {
                     <p class={if bad_line.is_some() || status != scene.translate(Text::Valid) { "bad" } else { "good" }} role="status"
                         data-testid="editor-error">{ &status }</p>
                     <p>{ for error_field }{ field_link(scene, &self.field, "caret-field") }</p>
-                    <span class="soft">{ scene.translate(if self.is_draft_saved { Text::EditorHint } else { Text::EditorDraftNotSaved }) }</span>
+                    <span class="soft">{ scene.translate(if self.draft.is_unsaved() { Text::EditorDraftNotSaved } else { Text::EditorHint }) }</span>
+                    if self.draft.has_earlier(&self.text) {
+                        <button class="plain" data-testid="editor-restore"
+                            onclick={scene.command_callback(Command::Draft(self.draft.id().clone(), DraftEdit::RestoreEarlier))}>{ scene.translate(Text::DraftRestore) }</button>
+                    }
                     <button class="plain" data-testid="editor-discard" disabled={self.text == self.original}
                         onclick={cx.link().callback(|_| Msg::Discard)}>{ scene.translate(Text::EditorDiscard) }</button>
                     <button class="plain main" data-testid="apply" disabled={status != scene.translate(Text::Valid)} onclick={apply}>

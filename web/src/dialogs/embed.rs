@@ -4,7 +4,7 @@ mod view;
 
 use crate::background::{BackgroundWorker, WorkerJob, WorkerMessage};
 use crate::browser::save;
-use crate::state::{Mode, Scene};
+use crate::state::Scene;
 use crate::widgets::dialog::Modal;
 use crate::widgets::stylesheet::Stylesheet;
 use crate::{browser, page_url, panels};
@@ -186,9 +186,9 @@ impl Component for EmbedDialog {
         let link_at_now = RunLink::from_branch(&session, now, Some(hash)).encode();
         let link_at_start = RunLink::from_branch(&session, Time::ZERO, None).encode();
 
-        let embedded_story = scene.ui.story.as_ref().map(|reading| EmbeddedStory {
-            address: reading.address.to_string(),
-            link: Story::link_to(&reading.story.to_yaml()),
+        let embedded_story = scene.ui.mode.story.as_ref().and_then(|facts| {
+            let link = Story::link_to(&facts.story.as_ref()?.to_yaml());
+            Some(EmbeddedStory { address: facts.address.to_string(), link })
         });
         let title = match embedded_story {
             Some(_) => scene.ui.title(&scene.frame),
@@ -203,10 +203,9 @@ impl Component for EmbedDialog {
             } else {
                 None
             },
-            brief: match &cx.props().ui.mode {
-                Mode::Game(state) => Some(state.game.assignment().link()),
-                mode => mode.brief().map(|state| state.assignment.link()),
-            },
+            brief: (scene.ui.exercise.as_ref())
+                .filter(|_| scene.ui.has_brief() || scene.ui.mode.turns.is_some())
+                .map(|exercise| exercise.assignment.link()),
             at: now,
             story: embedded_story,
             title,
@@ -421,13 +420,13 @@ impl EmbedDialog {
     /// link.
     fn playground_url(&self) -> String {
         if let Some(brief) = &self.brief {
-            page_url::exercise_url(brief)
+            page_url::current().exercise_url(brief, None)
         } else if let Some(embedded) = &self.story {
-            page_url::playground_url(&format!("story={}", embedded.address))
+            page_url::current().playground_url(&format!("story={}", embedded.address))
         } else if self.run_link().len() > share::FRAGMENT_LENGTH_MAX {
             String::new()
         } else {
-            page_url::playground_url(self.run_link())
+            page_url::current().playground_url(self.run_link())
         }
     }
 

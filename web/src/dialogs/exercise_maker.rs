@@ -18,12 +18,14 @@ mod suggestions;
 use crate::browser::{self, save};
 use crate::design_check::DesignCheck;
 use crate::page_url;
+use crate::state::draft::{Draft, DraftEdit, DraftId};
 use crate::state::{Command, Scene};
 use crate::widgets::dialog::Modal;
 use crate::widgets::stylesheet::Stylesheet;
 use brief_form::BriefForm;
 use draft::{CapturedRun, ExerciseDraft, GoalRow, Solvability};
-use gloo_events::EventListener;
+use gloo_events::{EventListener, EventListenerOptions};
+use gloo_timers::callback::Timeout;
 use std::rc::Rc;
 use switchyard_api::exercise::{Assignment, SeedResult};
 use switchyard_api::scenario::model::Model;
@@ -38,11 +40,11 @@ use switchyard_view::script::scripted_role;
 use switchyard_view::still;
 use switchyard_view::text::Text;
 use wasm_bindgen::JsCast as _;
-use web_sys::HtmlElement;
+use web_sys::KeyboardEvent;
 use yew::{Component, Context, Html, classes, html};
 
-/// Browser storage key of the form.
-const STORAGE_KEY: &str = "maker";
+/// The name of the form's draft.
+const DRAFT_NAME: &str = "maker";
 /// Name of the downloaded file.
 const FILE: &str = "exercise.yaml";
 /// Height of the frame of a brief, in CSS pixels. A course page shows its parts in one column.
@@ -87,11 +89,13 @@ pub struct ExerciseMaker {
     system: Option<TieredSystem>,
     refusal: Option<Refusal>,
     /// The check of a brief's starting design, while one is in progress.
-    check: Option<DesignCheck>,
+    check: Option<(DesignCheck, Timeout)>,
+    /// The text of the stored form, as this one last read or wrote it.
+    stored: Option<Rc<str>>,
     build_result: Result<(Assignment, Solvability), String>,
     status: String,
-    /// Listener that blurs the focused field before a reload, so that its edit is saved too.
-    _unload_listener: Option<EventListener>,
+    /// Listener that ends the edit of the focused field before Escape closes the dialog.
+    _escape_listener: Option<EventListener>,
 }
 
 impl Component for ExerciseMaker {
@@ -100,12 +104,11 @@ impl Component for ExerciseMaker {
     type Properties = Scene;
 
     fn create(cx: &Context<Self>) -> Self {
-        let stored = browser::load_stored(STORAGE_KEY)
-            .and_then(|text| from_text::<ExerciseDraft>(&text).ok());
-        let mut maker = Self::new(
-            stored.filter(|draft| !draft.is_blank()).unwrap_or_else(|| new_draft(cx.props())),
-            cx.props(),
-        );
+        let scene = cx.props();
+        let stored = stored_draft(scene).text().cloned();
+        let draft = stored.as_ref().and_then(|text| from_text::<ExerciseDraft>(text).ok());
+        let draft = draft.filter(|draft| !draft.is_blank()).unwrap_or_else(|| new_draft(scene));
+        let mut maker = Self { stored, ..Self::new(draft, scene) };
         maker.start_check(cx);
         maker
     }
@@ -115,7 +118,7 @@ impl Component for ExerciseMaker {
         match msg {
             Msg::Edit(Edit(edit)) => self.edit(cx, edit),
             Msg::Refuse(refusal) => self.refusal = Some(refusal),
-            Msg::CheckDue => return self.advance_check(),
+            Msg::CheckDue => return self.advance_check(cx),
             Msg::CaptureRun => self.edit(cx, |draft| draft.replace_run(capture_run(scene))),
             Msg::Clear => self.edit(cx, |draft| *draft = new_draft(scene)),
             Msg::Try => {
@@ -143,9 +146,15 @@ impl Component for ExerciseMaker {
         true
     }
 
-    fn changed(&mut self, _: &Context<Self>, _: &Scene) -> bool {
+    fn changed(&mut self, cx: &Context<Self>, old: &Scene) -> bool {
         // Rendering again for each new frame would overwrite what is being typed.
-        false
+        let (draft, old_draft) = (stored_draft(cx.props()), stored_draft(old));
+        if draft.text() != old_draft.text() && draft.text() != self.stored.as_ref() {
+            // Another tab has changed the form.
+            *self = Self::create(cx);
+            return true;
+        }
+        draft.is_unsaved() != old_draft.is_unsaved()
     }
 
     fn view(&self, cx: &Context<Self>) -> Html {
@@ -161,10 +170,20 @@ impl Component for ExerciseMaker {
     }
 }
 
+fn stored_draft(scene: &Scene) -> Draft {
+    Draft::read(&scene.ui.storage, DraftId::new(DRAFT_NAME, &scene.ui.lasting_student))
+}
+
+/// Returns a timer after which the check continues.
+fn next_slice(cx: &Context<ExerciseMaker>) -> Timeout {
+    let link = cx.link().clone();
+    Timeout::new(0, move || link.send_message(Msg::CheckDue))
+}
+
 /// Returns an empty form for the current run. A system in the builder becomes a design brief.
 fn new_draft(scene: &Scene) -> ExerciseDraft {
     let mut draft = ExerciseDraft::new(capture_run(scene));
-    if scene.ui.mode.is_designing() {
+    if scene.ui.mode.is_designing {
         draft.start_brief();
     }
     draft
@@ -206,31 +225,39 @@ impl ExerciseMaker {
         let conditions = names.as_ref().map(suggestions::conditions).unwrap_or_default().into();
 
         // A field reports its text only when it loses the focus.
-        let end_edit = |_: &_| {
-            _ = browser::focused_element().map(|field| field.unchecked_into::<HtmlElement>().blur())
-        };
-        let _unload_listener =
-            browser::window().map(|window| EventListener::new(&window, "beforeunload", end_edit));
+        let _escape_listener = browser::window().map(|window| {
+            let options = EventListenerOptions::run_in_capture_phase();
+            EventListener::new_with_options(&window, "keydown", options, |event| {
+                if event.dyn_ref::<KeyboardEvent>().is_some_and(|event| event.key() == "Escape") {
+                    browser::end_edit();
+                }
+            })
+        });
 
         Self {
             build_result: draft.build(scene.ui.lang),
             system: draft.run.parse_system(),
             refusal: None,
             check: None,
+            stored: None,
             draft,
             offered_inputs: actions,
             suggested_goals: conditions,
             roles,
             status: String::new(),
-            _unload_listener,
+            _escape_listener,
         }
     }
 
     fn edit(&mut self, cx: &Context<Self>, edit: impl FnOnce(&mut ExerciseDraft)) {
         let mut draft = std::mem::take(&mut self.draft);
         edit(&mut draft);
-        browser::store(STORAGE_KEY, &serde_json::to_string(&draft).unwrap_or_default());
-        let old = std::mem::replace(self, Self::new(draft, cx.props()));
+        let scene = cx.props();
+        let text: Rc<str> = serde_json::to_string(&draft).unwrap_or_default().into();
+        let id = stored_draft(scene).id().clone();
+        scene.send(Command::Draft(id, DraftEdit::Type(Rc::clone(&text))));
+
+        let old = std::mem::replace(self, Self { stored: Some(text), ..Self::new(draft, scene) });
         // The name of an exercise is a hash of its rules, so new wording needs no new check.
         match (old.build_result, &mut self.build_result) {
             (Ok((before, known)), Ok((after, solvability @ Solvability::Checking)))
@@ -248,19 +275,20 @@ impl ExerciseMaker {
         if let Ok((assignment, _)) = &self.build_result
             && let Some(brief) = assignment.brief()
         {
-            let callback = cx.link().callback(|()| Msg::CheckDue);
-            self.check = Some(DesignCheck::start(assignment.config(), brief.seeds(), callback));
+            let check = DesignCheck::new(assignment.config(), brief.seeds());
+            self.check = Some((check, next_slice(cx)));
         }
     }
 
     /// Continues the check, and returns whether it has ended.
-    fn advance_check(&mut self) -> bool {
-        let (Some(check), Ok((assignment, solvability))) =
+    fn advance_check(&mut self, cx: &Context<Self>) -> bool {
+        let (Some((check, timer)), Ok((assignment, solvability))) =
             (&mut self.check, &mut self.build_result)
         else {
             return false;
         };
-        match check.advance() {
+        *timer = next_slice(cx);
+        match check.advance(browser::now_ms) {
             Ok(_) if !check.is_complete() => return false,
             Ok(_) if starting_design_passes(assignment, check.results()) => {
                 *solvability = Solvability::SolvedWithoutInput
@@ -331,13 +359,14 @@ impl ExerciseMaker {
                 <p class={classes!("maker-finding", (key == "idle").then_some("bad"))} role="status" data-testid="make-finding" data-finding={key}>{ finding }</p>
                 if let Ok((assignment, _)) = &self.build_result { { self.distribution_options(cx, assignment) } }
                 <p role="status" class="soft">{ &self.status }</p>
+                if stored_draft(scene).is_unsaved() { <p role="alert" class="bad" data-testid="make-unsaved">{ scene.translate(Text::WorkNotSaved) }</p> }
             </>
         }
     }
 
     fn distribution_options(&self, cx: &Context<Self>, assignment: &Assignment) -> Html {
         let scene = cx.props();
-        let link = page_url::exercise_url(&assignment.link());
+        let link = page_url::current().exercise_url(&assignment.link(), None);
         let handout = |label: Text, id: &'static str, text: String| {
             let name = format!("{}: {}", scene.translate(Text::MakeCopy), scene.translate(label));
             let value = text.clone();

@@ -209,7 +209,7 @@ impl ExportDialog {
             colour_scheme: self.colour_scheme.class_name().to_owned(),
             width: FigureOptions::default().width,
             caption: self.caption,
-            link: self.link.then(|| page_url::url_with_fragment(&self.run)),
+            link: self.link.then(|| page_url::current().with_fragment(&self.run)),
         }
     }
 

@@ -6,7 +6,6 @@ use crate::widgets::dialog::Modal;
 use crate::widgets::headline::related_links;
 use crate::widgets::icons::icon;
 use crate::widgets::speed::speed_slider;
-use switchyard_api::program;
 use switchyard_browser::header_html;
 use switchyard_navigation::header;
 use switchyard_view::actions::{self, shortcut_label};
@@ -46,11 +45,21 @@ const PLAYBACK_GROUP: &[(&str, &str)] = &[
 
 /// Renders the menu. That of an embedded figure has only the playback controls.
 pub fn menu_dialog(scene: &Scene) -> Html {
-    let contents = if program::is_small() || scene.ui.embed.is_some() {
-        html! { <>{ speed_slider(scene, "menu-speed") }{ group(scene, PLAYBACK_GROUP) }</> }
-    } else {
-        playground_menu(scene)
-    };
+    if scene.ui.embed.is_some() {
+        return playback_menu_dialog(scene);
+    }
+    dialog(scene, playground_menu(scene))
+}
+
+/// Renders a menu that has only the playback controls.
+pub fn playback_menu_dialog(scene: &Scene) -> Html {
+    dialog(
+        scene,
+        html! { <>{ speed_slider(scene, "menu-speed") }{ group(scene, PLAYBACK_GROUP) }</> },
+    )
+}
+
+fn dialog(scene: &Scene, contents: Html) -> Html {
     html! { <Modal scene={scene.clone()} title={Text::Menu} name="menu-sheet">{ contents }</Modal> }
 }
 
@@ -68,7 +77,7 @@ fn playground_menu(scene: &Scene) -> Html {
         <div class="menu-columns">
             // A phone has these controls only here, so they come first.
             <ul class="menu">
-                if ui.mode.shows_run() && ui.mode.game().is_none() { <li>{ speed_slider(scene, "menu-speed") }</li> }
+                if !ui.mode.hides_run && ui.mode.turns.is_none() { <li>{ speed_slider(scene, "menu-speed") }</li> }
                 <li><button class="plain" data-testid="menu-closer" onclick={close_and_send(scene, Command::ShowDetails(!shows_details))}>
                     { icon(if shows_details { "down" } else { "up" }) }<span>{ scene.translate(details_label) }</span></button></li>
                 { entry(scene, "share", "menu-share") }

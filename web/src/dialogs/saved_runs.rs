@@ -301,6 +301,7 @@ impl SavedRunsDialog {
                 }
                 if !autosaves.is_empty() {
                     <h3>{ scene.translate(Text::UnsavedTitle) }</h3>
+                    <p class="soft">{ scene.translate_with(Text::UnsavedLimits, &[&saved::OWN_SCENARIOS_MAX.to_string(), &saved::CLOSED_TABS_MAX.to_string()]) }</p>
                     <ul class="branch-list" data-testid="left-list" aria-label={scene.translate(Text::UnsavedTitle)}>{ for autosaves.into_iter().map(|entry| self.row(cx, entry)) }</ul>
                 }
             </>
@@ -376,7 +377,7 @@ fn load_listing(cx: &Context<SavedRunsDialog>) {
         let listed = store::list_runs().await;
         let open_tab_ids = tab_locks::open_tab_ids().await;
         let listed = listed.map(|mut listing| {
-            let fragment = page_url::fragment();
+            let fragment = page_url::current().fragment;
             listing.entries.retain(|entry| {
                 entry.closed_tab.as_ref().is_none_or(|closed_tab| {
                     !open_tab_ids.contains(&entry.id) && !closed_tab.is_restored_by(&fragment)

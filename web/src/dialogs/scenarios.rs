@@ -4,8 +4,6 @@
 
 use super::menu::close_and_send;
 use super::palette::{SUBSEQUENCE_RANK, rank};
-use crate::state::game::GameRequest;
-use crate::state::jobs::JobsRequest;
 use crate::state::{Command, Scene};
 use crate::widgets::dialog::Modal;
 use crate::{browser, page_url};
@@ -100,9 +98,9 @@ fn other_choices(scene: &Scene) -> Html {
     html! {
         <>
             { titles(lang).nth(opening).map(|(_, title)| button("open-sandbox", title, Command::OpenBuiltin(opening))) }
-            { button("open-game", scene.translate(Text::GameTitle), Command::Game(GameRequest::Open(None))) }
+            { button("open-game", scene.translate(Text::GameTitle), Command::OpenLevel(None)) }
             { button("open-own-raft", scene.translate(Text::OwnRaftTitle), Command::OwnRaft(RaftAddress::Draft(None))) }
-            { button("open-jobs", scene.translate(Text::JobsTitle), Command::Jobs(JobsRequest::Open)) }
+            { button("open-jobs", scene.translate(Text::JobsTitle), Command::OpenJobs) }
             <a href={gallery} data-testid="gallery">{ scene.translate_with(Text::ChooserGallery, &[&total]) }</a>
         </>
     }

@@ -2,7 +2,6 @@
 //! scenarios. The dialog also lists the design briefs.
 
 use crate::page_url;
-use crate::state::builder::BuildRequest;
 use crate::state::{Command, Scene};
 use crate::widgets::dialog::Modal;
 use std::sync::LazyLock;
@@ -20,13 +19,13 @@ static BRIEF_TITLES: LazyLock<Vec<LocalisedText>> = LazyLock::new(|| {
 pub fn templates_dialog(scene: &Scene) -> Html {
     let choice = |index: Option<usize>, key: &str, title: Text, hint: Text| {
         html! {
-            <li><button data-testid={format!("template-{key}")} onclick={scene.command_callback(Command::Build(BuildRequest::Open(index)))}>
+            <li><button data-testid={format!("template-{key}")} onclick={scene.command_callback(Command::OpenBuilder(index))}>
                 <b>{ scene.translate(title) }</b><span class="soft">{ scene.translate(hint) }</span>
             </button></li>
         }
     };
     let briefs = BRIEFS.iter().zip(&*BRIEF_TITLES).map(|((key, _), title)| {
-        html! { <li><a href={page_url::exercise_url(key)} data-testid={*key}>{ title.translate(scene.ui.lang.tag()) }</a></li> }
+        html! { <li><a href={page_url::current().exercise_url(key, None)} data-testid={*key}>{ title.translate(scene.ui.lang.tag()) }</a></li> }
     });
     html! {
         <Modal scene={scene.clone()} title={Text::BuildTitle} name="templates">

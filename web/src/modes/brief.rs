@@ -1,177 +1,269 @@
-//! A design brief: the task and its goals beside the live system, and below the system the settings
-//! that the student may change.
+//! A design brief: changes of the design, its check, and the way from a failed goal to its cause.
 
-mod changes;
-mod goals;
+mod state;
+mod view;
 
-use super::exercise::{solved_notice, student};
-use crate::page_url;
-use crate::stage::system;
-use crate::state::brief::{BriefRequest, BriefState};
-use crate::state::{Command, Scene, filter_callback};
-use crate::widgets::setting::select;
-use crate::widgets::stylesheet::Stylesheet;
-use switchyard_api::exercise::{BRIEFS, DesignBrief};
-use switchyard_view::text::Text;
-use yew::{Callback, Html, MouseEvent, html};
+pub use state::BriefRequest;
 
-/// Renders the open brief.
-pub fn brief(scene: &Scene, state: &BriefState) -> Html {
-    let on_select = scene.emit.reform(|part| Command::Brief(BriefRequest::Select(part)));
-    let difference = state
-        .previous
-        .as_ref()
-        .and_then(|previous| state.system.describe_difference(previous, scene.ui.lang));
-    // A phone draws the tiers from top to bottom, so the diagram's height follows their depth.
-    let depth = state.system.tiers.iter().map(|tier| tier.depth).max().unwrap_or_default();
-    html! {
-        <div class="brief" id="brief" data-testid="brief">
-            <Stylesheet text={include_str!("brief/style.css")} />
-            <div class="brief-side">
-                { task(scene, state) }
-                { goals::goals(scene, state) }
-                <div class="brief-help" id="brief-help" tabindex="-1">{ completion_code(scene, state) }{ hints(scene, state) }</div>
-                { footer(scene, state) }
-            </div>
-            <div class="brief-main">
-                <div class="brief-system" id="stage" tabindex="-1" ~style={format!("--depth: {depth}")}>
-                    <header>{ system::headline(scene, &on_select) }{ seed_chooser(scene, state) }</header>
-                    { system::diagram(scene, state.selected, &on_select) }
-                </div>
-                { changes::card(scene, state) }
-                { system::charts(scene, &difference.unwrap_or_default()) }
-            </div>
-        </div>
-    }
+use crate::design_check::DesignCheck;
+use crate::page::{Answer, Common, Effect, Mode, Opened, Opening, Response, RunChange, Timer};
+use crate::state::Scene;
+use crate::state::mode::{ModeFacts, ModeRequest};
+use crate::widgets::fault_bars::fault_bars;
+use serde_json::Value;
+use state::{BriefState, CheckReport, ShownFailure};
+use std::rc::Rc;
+use switchyard_api::diagnosis::Diagnosis;
+use switchyard_api::exercise::Design;
+use switchyard_api::scenario::from_text;
+use switchyard_navigation::Place;
+use switchyard_view::builder::brief::{diagnosed_goal, range_ends};
+use switchyard_view::builder::{Change, Refusal};
+use switchyard_view::frame::Frame;
+use switchyard_view::text::{Lang, Text};
+use yew::Html;
+
+/// The open brief.
+struct Brief {
+    state: BriefState,
+    /// The value of `exercise=` in an address that opens the brief.
+    link: String,
+    /// The check of the design, while one is in progress.
+    check: Option<DesignCheck>,
 }
 
-fn on_click(scene: &Scene, request: BriefRequest) -> Callback<MouseEvent> {
-    scene.command_callback(Command::Brief(request))
-}
-
-/// Returns `text` with two numbers in its placeholders, such as "3 of 5".
-fn with_numbers(scene: &Scene, text: Text, first: impl ToString, second: impl ToString) -> String {
-    scene.translate_with(text, &[&first.to_string(), &second.to_string()])
-}
-
-/// Returns the brief's index in the series of built-in briefs. An embedded brief stands alone.
-fn series_index(scene: &Scene, state: &BriefState) -> Option<usize> {
-    if scene.ui.embed.is_some() {
-        return None;
-    }
-    BRIEFS.iter().position(|(key, _)| *key == state.assignment.exercise().key)
-}
-
-fn task(scene: &Scene, state: &BriefState) -> Html {
-    let lang = scene.ui.lang;
-    let kind = match series_index(scene, state) {
-        Some(index) => {
-            let href =
-                lang.pick("../learn/en/index.html#design-briefs", "../learn/zh/index.html#设计题");
-            html! { <a {href}>{ with_numbers(scene, Text::BriefNumber, index + 1, BRIEFS.len()) }</a> }
+/// Opens the brief whose scenario has been loaded.
+pub fn open(opening: Opening, common: &mut Common) -> Opened {
+    match (opening, current_state(None, common)) {
+        (Opening::Run(_), Some(state)) => {
+            Opened::mode(Brief { link: state.assignment.link(), state, check: None })
         }
-        None => scene.translate(Text::BriefKind).into(),
-    };
-    html! {
-        <div class="brief-task" data-testid="exercise">
-            <small>{ kind }</small>
-            <h2>{ scene.ui.title(&scene.frame) }</h2>
-            <p>{ state.assignment.file().task.translate(lang.tag()) }</p>
-            { scene.ui.exercise.as_ref().map(|exercise| student(scene, exercise)) }
-        </div>
+        _ => Opened::No,
     }
 }
 
-/// Renders the code of the design that has passed or, before any check, that of an earlier visit.
-fn completion_code(scene: &Scene, state: &BriefState) -> Option<Html> {
-    if state.report.is_some() {
-        return Some(solved_notice(scene, Text::Solved, state.completion_code()?));
+/// Returns the state for the run, if its exercise is a brief.
+fn current_state(old: Option<&BriefState>, common: &Common) -> Option<BriefState> {
+    let exercise = common.ui.exercise.as_ref()?;
+    let design = exercise.design()?.clone();
+    let config = common.player.session().borrow().config().clone();
+    Some(BriefState::new(&exercise.assignment, design, config, old))
+}
+
+impl Mode for Brief {
+    fn describe(&self, facts: &mut ModeFacts, common: &Common) {
+        facts.key = "brief";
+        facts.place = Some(Place::Learn);
+        // The design stays in the browser, so a link to a brief does not give it away.
+        facts.fragment = Some(common.address.exercise_fragment(&self.link));
+        facts.content_id = Some("brief");
+        facts.is_designing = true;
     }
-    let code = scene.ui.exercise.as_ref()?.stored_completion_code()?;
-    Some(solved_notice(scene, Text::SolvedEarlier, &code))
-}
 
-fn hints(scene: &Scene, state: &BriefState) -> Option<Html> {
-    let hints = &state.assignment.file().hints;
-    let next = Some(state.hint.map_or(0, |index| index + 1)).filter(|next| *next < hints.len());
-    let label = match (state.hint, next) {
-        (None, None) => return None,
-        (None, Some(_)) => Text::BriefShowHint,
-        (Some(_), Some(_)) => Text::BriefNextHint,
-        (Some(_), None) => Text::BriefHideHints,
-    };
-    Some(html! {
-        <div class="brief-hints">
-            <b>{ state.hint.map(|index| with_numbers(scene, Text::BriefHint, index + 1, hints.len())) }</b>
-            <button class="link" data-testid="next-hint" onclick={on_click(scene, BriefRequest::ShowHint(next))}>{ scene.translate(label) }</button>
-            <p role="status" data-testid="hint">{ state.hint.map(|index| hints[index].translate(scene.ui.lang.tag())) }</p>
-        </div>
-    })
-}
+    fn view(&self, scene: &Scene) -> Html {
+        view::brief(scene, &self.state)
+    }
 
-/// Renders the verdict and the button Check, which leads on to the next brief after a pass.
-fn footer(scene: &Scene, state: &BriefState) -> Html {
-    let (key, title, detail) = verdict(scene, state);
-    let next = state
-        .completion_code()
-        .and(series_index(scene, state))
-        .and_then(|index| BRIEFS.get(index + 1));
-    let (label, onclick) = match next {
-        Some((key, _)) => {
-            let url = page_url::exercise_url_for(key, state.assignment.student());
-            (Text::BriefNext, Callback::from(move |_| page_url::go_to(&url)))
+    fn timeline_parts(&self, scene: &Scene) -> [Html; 2] {
+        [fault_bars(scene, &self.state.system.faults, None), Html::default()]
+    }
+
+    fn on_request(&mut self, request: &ModeRequest, common: &mut Common) -> Response {
+        let Some(request) = request.get() else { return Response::Unchanged };
+        match request {
+            BriefRequest::Change(change) => {
+                self.state.refusal = change.and_then(|it| self.change_design(it, common)).err();
+            }
+            BriefRequest::StartOver => {
+                if let Err(error) = self.show_design(Design::default(), common) {
+                    common.show_error(Text::BriefCannotRun, error);
+                }
+            }
+            BriefRequest::Check => self.start_check(common),
+            BriefRequest::ShowSeed(seed) => self.show_seed(seed, None, common),
+            BriefRequest::ShowFailure { goal, seed } => self.show_seed(seed, Some(goal), common),
+            BriefRequest::Select(part) => self.state.selected = Some(part),
+            BriefRequest::ShowHint(hint) => self.state.hint = hint,
         }
-        None => (Text::BriefCheck, on_click(scene, BriefRequest::Check)),
-    };
-    html! {
-        <footer class="brief-verdict">
-            <p role="status" data-testid="verdict" data-verdict={key}><b>{ scene.translate(title) }</b><small>{ detail }</small></p>
-            <button class="plain main" data-testid="check" aria-disabled={(!state.can_check()).to_string()} {onclick}>{ scene.translate(label) }</button>
-        </footer>
+        Response::Done
+    }
+
+    /// Continues the check.
+    fn on_answer(&mut self, answer: &Answer, common: &mut Common) -> Response {
+        let (Answer::Timer(Timer::Slice), Some(check)) = (answer, &mut self.check) else {
+            return Response::Pass;
+        };
+        let has_new_result = match check.advance(common.device.stopwatch) {
+            Ok(has_new_result) => has_new_result,
+            Err(error) => {
+                self.check = None;
+                self.state.report = None;
+                common.show_error(Text::BriefCannotRun, error.message);
+                return Response::Done;
+            }
+        };
+        let is_running = !check.is_complete();
+        if is_running {
+            common.ask(Effect::StartTimer(Timer::Slice, 0));
+        }
+        if !has_new_result {
+            return Response::Unchanged;
+        }
+
+        let (design, results) = (self.state.design.clone(), check.results().to_vec());
+        let code = self.state.assignment.design_code(&design, &results).ok();
+        self.state.report = Some(CheckReport { design, results, is_running, code });
+        if !is_running {
+            self.finish_check(common);
+        }
+        Response::Done
+    }
+
+    /// Shows the design that another tab has made.
+    fn on_storage(&mut self, common: &mut Common) {
+        let exercise = common.ui.exercise.as_ref();
+        let stored = exercise.and_then(|exercise| exercise.stored_design(&common.ui.storage));
+        if let Some(design) = stored.filter(|design| *design != self.state.design) {
+            // The brief has accepted the stored design already.
+            let _ = self.show_design(design, common);
+        }
+    }
+
+    /// Seeks to the cause of the opened failure once its run has been simulated.
+    fn after_frame(&mut self, common: &mut Common) {
+        if let Some((goal, diagnosis)) = diagnose_opened_failure(&self.state, &common.frame) {
+            common.player.seek_gradually(diagnosis.at);
+            common.player.set_playing(false);
+            common.frame = common.player.frame();
+            self.state.failure = Some(ShownFailure { goal, diagnosis: Some(Rc::new(diagnosis)) });
+        }
+    }
+
+    /// Follows Undo and Redo to another design of the same brief.
+    fn survives(&mut self, change: &RunChange, common: &mut Common) -> bool {
+        let Some(exercise) = common.ui.exercise.clone() else { return false };
+        if !Rc::ptr_eq(&exercise.assignment, &self.state.assignment) {
+            return false;
+        }
+        if *change != RunChange::Revised {
+            if exercise.design() != Some(&self.state.design) {
+                exercise.store_design(common.storage_mut());
+            }
+            self.follow_run(common);
+        }
+        true
     }
 }
 
-/// Returns the verdict's key for the style sheet, its title and its second line.
-fn verdict(scene: &Scene, state: &BriefState) -> (&'static str, Text, String) {
-    let rules = state.rules();
-    if state.is_over_budget()
-        && let Some(budget) = rules.budget()
-    {
-        let cores = DesignBrief::cores(state.system.scenario());
-        return (
-            "failed",
-            Text::BriefOverBudget,
-            with_numbers(scene, Text::BriefCoresUsed, cores, budget),
-        );
+impl Brief {
+    /// Reads the state from the run again. A change of the design cancels a running check.
+    fn follow_run(&mut self, common: &Common) {
+        if let Some(state) = current_state(Some(&self.state), common) {
+            self.state = state;
+        }
+        self.check.take_if(|_| !self.state.is_checking());
     }
 
-    let Some(report) = state.current_report() else {
-        let detail = if state.report.is_some() { scene.translate(Text::BriefChanged) } else { "" };
-        return ("open", Text::BriefUnchecked, detail.to_owned());
-    };
-    if report.is_running {
-        return ("running", Text::BriefChecking, String::new());
+    fn change_design(&mut self, change: Change, common: &mut Common) -> Result<(), Refusal> {
+        let Change { path, yaml } = change;
+        let mut design = self.state.design.clone();
+        // A text that is not YAML is refused like any other value that the brief does not allow.
+        let value = from_text(&yaml).unwrap_or_else(|_| Value::from(yaml));
+        if let Some(message) = range_message(&self.state, &path, &value, common.ui.lang) {
+            return Err(Refusal { path, message });
+        }
+        design.set(&path, value);
+        self.show_design(design, common).map_err(|message| Refusal { path, message })
     }
 
-    let total = rules.goals().len();
-    let met = (0..total).filter(|goal| state.worst_failed_seed(*goal).is_none()).count();
-    let detail = with_numbers(scene, Text::BriefGoalsMet, met, total);
-    if met == total {
-        ("passed", Text::BriefPassed, detail)
-    } else {
-        ("failed", Text::BriefNotPassed, detail)
+    fn show_design(&mut self, design: Design, common: &mut Common) -> Result<(), String> {
+        let config = self.state.rules().config(&design, self.state.seed());
+        common.rerun_design(config.map_err(|problem| problem.message)?)?;
+
+        let ui = common.ui_mut();
+        if let Some(exercise) = &mut ui.exercise {
+            Rc::make_mut(exercise).set_design(design);
+            exercise.store_design(Rc::make_mut(&mut ui.storage));
+        }
+        self.follow_run(common);
+        Ok(())
+    }
+
+    /// Shows the run with `seed`, at the same time or at the cause of the goal that it misses.
+    fn show_seed(&mut self, seed: u64, missed_goal: Option<usize>, common: &mut Common) {
+        // A check ignores manual inputs, so a run that has any does not explain its result.
+        if seed != self.state.seed() || !common.player.session().borrow().inputs().is_empty() {
+            let at = common.player.target_time();
+            let mut config = common.player.session().borrow().config().clone();
+            config.scenario.seed = seed;
+            if let Err(error) = common.rerun_from_start(config, None) {
+                return common.show_error(Text::BriefCannotRun, error);
+            }
+            common.player.seek_gradually(at);
+            common.player.set_playing(false);
+            self.follow_run(common);
+        }
+        self.state.failure = missed_goal.map(|goal| ShownFailure { goal, diagnosis: None });
+    }
+
+    fn start_check(&mut self, common: &mut Common) {
+        if !self.state.can_check() {
+            return;
+        }
+        let config = common.player.session().borrow().config().clone();
+        self.check = Some(DesignCheck::new(config, self.state.rules().seeds()));
+        common.ask(Effect::StartTimer(Timer::Slice, 0));
+
+        let design = self.state.design.clone();
+        self.state.report =
+            Some(CheckReport { design, is_running: true, ..CheckReport::default() });
+        self.state.failure = None;
+    }
+
+    /// Publishes the completion code of a design that has passed, or opens its first failed goal.
+    fn finish_check(&mut self, common: &mut Common) {
+        self.check = None;
+        let state = &self.state;
+        if let Some(code) = state.completion_code() {
+            common.publish_completion_code(code);
+        }
+        // A phone has the outcome out of sight, and the focus scrolls to it.
+        if common.device.is_narrow {
+            common.next_focus =
+                Some(state.completion_code().map_or("brief-goals", |_| "brief-help"));
+        }
+        let mut goals = 0..state.rules().goals().len();
+        if let Some((goal, seed)) =
+            goals.find_map(|goal| Some((goal, state.worst_failed_seed(goal)?)))
+        {
+            self.show_seed(seed, Some(goal), common);
+        }
     }
 }
 
-fn seed_chooser(scene: &Scene, state: &BriefState) -> Html {
-    let seeds: Vec<_> = state.rules().seeds().iter().map(u64::to_string).collect();
-    let names: Vec<_> =
-        seeds.iter().map(|seed| scene.translate_with(Text::BriefSeed, &[seed])).collect();
-    let options: Vec<_> = seeds.iter().zip(&names).map(|(seed, name)| (&**seed, &**name)).collect();
-    let choose = filter_callback(&scene.emit, |seed: String| {
-        Some(Command::Brief(BriefRequest::ShowSeed(seed.parse().ok()?)))
-    });
-    html! {
-        <label><span class="unseen">{ scene.translate(Text::BriefShownSeed) }</span>{ select("brief-seed", &options, &state.seed().to_string(), "", &choose) }</label>
-    }
+/// Returns the goal and the explanation of a failure that has none yet. A goal that cannot be
+/// explained leads to the end of the run, where it is measured.
+fn diagnose_opened_failure(state: &BriefState, frame: &Frame) -> Option<(usize, Diagnosis)> {
+    let index = state.failure.as_ref().filter(|failure| failure.diagnosis.is_none())?.goal;
+    let run = &frame.system().filter(|system| system.run.end.is_some())?.run;
+    let diagnosis = diagnosed_goal(&state.rules().goals()[index])
+        .and_then(|goal| run.miss(&goal.metric).cloned())
+        .unwrap_or_else(|| {
+            let mut unexplained = Diagnosis::default();
+            unexplained.at = run.history.end();
+            unexplained
+        });
+    Some((index, diagnosis))
+}
+
+/// Returns the allowed range of the setting at `path` in its field's unit, if `value` is outside.
+fn range_message(state: &BriefState, path: &str, value: &Value, lang: Lang) -> Option<String> {
+    let change = state
+        .rules()
+        .changes()
+        .iter()
+        .find(|change| change.path == path && !change.allows(value))?;
+    let [min, max] = range_ends(&state.system.setting(path, lang)?, change)?;
+    let text = if change.whole { Text::BriefWholeRange } else { Text::BriefRange };
+    Some(lang.translate_with(text, &[&min.value, &max.value]))
 }

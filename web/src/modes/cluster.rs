@@ -22,21 +22,83 @@ mod share;
 mod header;
 mod view;
 
-use crate::browser;
-use crate::state::Scene;
+use crate::page::{Common, Effect, Job, Mode, Opened, Opening, Response};
 use crate::state::cluster::ClusterDump;
-use switchyard_view::actions::Action;
+use crate::state::mode::ModeFacts;
+use crate::state::{Command, Dialog, Scene};
+use switchyard_view::text::Text;
 use yew::{Html, html};
 
-/// Renders the cluster view, which replaces the animated picture of the run. `scene` is the page's
-/// state.
-pub fn cluster(scene: &Scene, dump: &ClusterDump) -> Html {
-    html! { <view::View scene={scene.clone()} dump={dump.clone()} /> }
+/// The open mode. The page's run stays behind it, paused.
+struct Cluster(ClusterDump);
+
+/// Shows the cluster that a command or the address names.
+pub fn open(opening: Opening, common: &mut Common) -> Opened {
+    let dump = match opening {
+        // A figure only shows runs, so it opens the file as a scenario.
+        Opening::Command(Command::Cluster(dump)) if common.ui.embed.is_some() => {
+            if let Some(file) = dump.only_file() {
+                common.ask_job(Job::ReadRun(file.clone()));
+            }
+            return Opened::Handled;
+        }
+        Opening::Command(Command::Cluster(dump)) => {
+            common.flush_address();
+            common.begin_history_entry();
+            Some(dump.clone())
+        }
+        Opening::Address => ClusterDump::from_link(&common.address.fragment),
+        _ => None,
+    };
+    let Some(dump) = dump else { return Opened::No };
+
+    common.end_presentation();
+    common.end_comparisons();
+    let ui = common.ui_mut();
+    ui.banner = None;
+    ui.dialog = Dialog::None;
+    if common.is_shown() {
+        common.ask(Effect::FocusSoon("stage"));
+    }
+    Opened::mode(Cluster(dump))
 }
 
-/// Returns whether the keyboard shortcut for `action` is enabled. The run's shortcuts are disabled
-/// while the cluster view or a student's Raft hides it.
-pub fn allows_shortcut(action: &Action) -> bool {
-    !(browser::element_exists("cluster") || browser::element_exists("own-raft"))
-        || ["help", "palette", "language", "share", "back"].contains(&action.key)
+impl Mode for Cluster {
+    fn describe(&self, facts: &mut ModeFacts, common: &Common) {
+        facts.key = "cluster";
+        facts.title = Some(common.translate(Text::ClusterTitle).to_owned());
+        facts.fragment = Some(self.0.fragment());
+        facts.hides_run = true;
+    }
+
+    fn view(&self, scene: &Scene) -> Html {
+        html! { <view::View scene={scene.clone()} dump={self.0.clone()} /> }
+    }
+
+    fn on_command(&mut self, command: &Command, common: &mut Common) -> Response {
+        match command {
+            Command::Share => {
+                common.ui_mut().dialog = Dialog::Cluster;
+                Response::Done
+            }
+            Command::Cluster(_) => Response::Pass,
+            _ if command.concerns_run() => Response::GiveWay,
+            _ => Response::Pass,
+        }
+    }
+
+    fn before_frame(&mut self, common: &mut Common) {
+        common.player.set_playing(false);
+    }
+
+    fn suspends_others(&self) -> bool {
+        true
+    }
+
+    fn leave(&mut self, common: &mut Common) {
+        if common.ui.dialog == Dialog::Cluster {
+            common.ui_mut().dialog = Dialog::None;
+        }
+        common.ask(Effect::FocusIfLost("stage"));
+    }
 }

@@ -1,148 +1,327 @@
-//! A level of the game "Can you break Raft?": its task and goals, the cluster or the ending, and
-//! the bar with the player's moves.
+//! A level of the game "Can you break Raft?". The game decides what the run is, and hands the page a
+//! player for each turn.
 
-mod ending;
-mod sidebar;
+mod state;
+mod view;
 
-use crate::browser;
-use crate::stage::caption::Caption;
-use crate::stage::picture::picture;
-use crate::state::action::picture_offers;
-use crate::state::game::{GameRequest, GameState};
-use crate::state::{Command, Scene};
-use crate::widgets::icons::icon;
-use crate::widgets::stylesheet::Stylesheet;
-use switchyard_view::game::Outcome;
+pub use state::GameRequest;
+
+use crate::page::{Common, Mode, Opened, Opening, Response};
+use crate::state::draft::DraftEdit;
+use crate::state::mode::{ModeFacts, ModeRequest, Turns};
+use crate::state::picture::PictureRequest;
+use crate::state::{Command, Scene, SelectedItem};
+use serde::{Deserialize, Serialize};
+use state::{GameState, Progress, Win, level_key};
+use std::rc::Rc;
+use switchyard_api::exercise::RuleViolation;
+use switchyard_api::scenario::{Input, from_text};
+use switchyard_text::selected_language;
+use switchyard_view::game::{Outcome, Refusal};
+use switchyard_view::pictures::{ClickAction, Parts};
+use switchyard_view::player::Player;
 use switchyard_view::text::Text;
-use switchyard_view::wording::game::move_label;
-use yew::{Html, html};
+use yew::Html;
 
-/// Renders the level of `state`.
-pub fn game(scene: &Scene, state: &GameState) -> Html {
-    let outcome = match state.shown_outcome() {
-        Outcome::Open => "open",
-        Outcome::Won => "won",
-        Outcome::Lost | Outcome::OutOfTime => "lost",
-    };
-    let runs = ending::compared_runs(scene, state);
-    let stage = runs.unwrap_or_else(|| picture(scene));
-    html! {
-        <div class="game" id="level" data-testid="game" data-outcome={outcome} data-waiting={state.is_waiting.to_string()}>
-            <Stylesheet text={include_str!("game/style.css")} />
-            { sidebar::sidebar(scene, state) }
-            <section class="game-stage" id="stage" data-testid="stage" aria-label={scene.translate(Text::Stage)} tabindex="-1">
-                { stage }
-                <div class="game-line">{ narration(scene, state) }{ send_button(scene, state) }</div>
-            </section>
-            { bar(scene, state) }
-        </div>
-    }
+const KEY: &str = "game";
+/// The parameter of a link that has the key or the link of the level.
+const LEVEL_PARAM: &str = "level";
+/// The parameter of a link that has the turns.
+const TURNS_PARAM: &str = "turns";
+/// The maximum length of a parameter of a link, in bytes.
+const PARAM_BYTES_MAX: usize = 4_096;
+/// Time limit for taking stored turns again, in milliseconds. A link may have hundreds.
+const RETAKING_LIMIT_MS: f64 = 4_000.0;
+/// The kind of draft that has the turns of an unfinished level. The digit is its version.
+const TURNS_KIND: &str = "turns.v1";
+
+/// The state that another program continues from.
+#[derive(Serialize, Deserialize)]
+struct HandedOver {
+    key: String,
+    turns: String,
+    hint_count: usize,
+    challenge: Option<usize>,
+    shows_rule: bool,
+    is_won: bool,
 }
 
-/// Renders the line under the picture: how to play, what happens, or how the level has ended.
-fn narration(scene: &Scene, state: &GameState) -> Html {
-    let sentence = |text| scene.translate(text).to_owned();
-    let [first, second, lesson] = match state.shown_outcome() {
-        Outcome::Won => ending::explanation(scene, state),
-        Outcome::Lost => [sentence(Text::GameLost), String::new(), String::new()],
-        Outcome::OutOfTime => [sentence(Text::GameOutOfTime), String::new(), String::new()],
-        Outcome::Open if state.game.has_begun() => Default::default(),
-        Outcome::Open => {
-            let click =
-                if browser::is_touch_device() { Text::GameTapNode } else { Text::GameClickNode };
-            let may_draw = picture_offers(&scene.frame, &scene.ui, "partition");
-            let draw = if may_draw { sentence(Text::GameDrawLine) } else { String::new() };
-            [sentence(click), draw, special_rule(scene).map(sentence).unwrap_or_default()]
+/// Opens the level that a command or the address names, or whose scenario has been loaded.
+pub fn open(opening: Opening, common: &mut Common) -> Opened {
+    let state = match opening {
+        Opening::Command(Command::OpenLevel(index)) => {
+            common.next_focus = Some("game-task");
+            open_level(level_key(*index, &common.ui.storage), None, common)
+                .map(|state| GameState { challenge: None, ..state })
         }
+        Opening::Address => common.address.in_fragment("game").and_then(|number| {
+            let index = number.parse::<usize>().ok().and_then(|number| number.checked_sub(1));
+            open_level(level_key(index, &common.ui.storage), None, common)
+        }),
+        Opening::Run(params) => {
+            if let Some(link) = params.get(LEVEL_PARAM) {
+                adopt_level_of_link(link, common);
+            }
+            continue_level(params.get(TURNS_PARAM).map(String::as_str), common)
+        }
+        Opening::HandOver(KEY, state) => take_over(state, common),
+        _ => None,
     };
-    if first.is_empty() && second.is_empty() {
-        return html! { <Caption ..scene.clone() /> };
-    }
-    html! {
-        <div class="caption">
-            <p data-testid="game-words"><strong>{ first }</strong>{ " " }{ second }<small>{ lesson }</small></p>
-        </div>
+    state.map_or(Opened::No, Opened::mode)
+}
+
+fn open_level(key: &str, turns: Option<&str>, common: &mut Common) -> Option<GameState> {
+    common.replace_run(common.parse_exercise(key).ok()?.into()).ok()?;
+    continue_level(turns, common)
+}
+
+/// Makes the level `link` the exercise, if the run is that level's.
+fn adopt_level_of_link(link: &str, common: &mut Common) {
+    if common.ui.embed.is_none()
+        && let Ok(exercise) = common.parse_exercise(link)
+        && exercise.assignment.level().is_some()
+        && exercise.has_scenario(&common.player.session().borrow().config().scenario)
+    {
+        common.ui_mut().exercise = Some(Rc::new(exercise));
     }
 }
 
-/// Returns what a player who knows the sandbox would not expect of this level.
-fn special_rule(scene: &Scene) -> Option<Text> {
-    let view = &scene.frame.view;
-    let offers = |kind| picture_offers(&scene.frame, &scene.ui, kind);
-    if offers("timeout") && view.control.iter().all(|node| node.election.is_none()) {
-        Some(Text::GameFrozenTimers)
-    } else if offers("isolate") && !view.workers.is_empty() {
-        Some(Text::GameClickWorker)
-    } else {
-        None
+/// Starts the open exercise if it is a level, with `turns` or else with those in the storage.
+fn continue_level(turns: Option<&str>, common: &mut Common) -> Option<GameState> {
+    let exercise = common.ui.exercise.as_ref()?;
+    let mut state = GameState::new(&exercise.assignment, &common.address, &common.ui.storage)?;
+    let stored = common.draft(exercise.draft_id(TURNS_KIND));
+    let text = turns.or(stored.text().map(|text| &**text)).unwrap_or_default();
+    state.retake_turns(text, &common.device.deadline(RETAKING_LIMIT_MS));
+    // The address will name only the level, so a reload needs the turns of a link in the storage.
+    if turns.is_some() {
+        state.store_turns(common);
+    }
+    state.restore_player(common);
+    Some(state)
+}
+
+fn take_over(text: &str, common: &mut Common) -> Option<GameState> {
+    let HandedOver { key, turns, hint_count, challenge, shows_rule, is_won } =
+        from_text(text).ok()?;
+    let state = open_level(&key, Some(&turns), common)?;
+    let mut state = GameState { hint_count, challenge, shows_rule, ..state };
+    if is_won {
+        // This begins the ending, which the player has seen already.
+        state.before_frame(common);
+        common.player.finish_turn();
+    }
+    Some(state)
+}
+
+impl Mode for GameState {
+    fn describe(&self, facts: &mut ModeFacts, common: &Common) {
+        facts.key = KEY;
+        facts.title = self.index().map(|_| common.translate(Text::GameTitle).to_owned());
+        facts.fragment = Some(match self.index() {
+            Some(index) => common.address.keeping_student(&format!("game={}", index + 1)),
+            None => common.address.exercise_fragment(&self.link),
+        });
+        for (name, value) in [(LEVEL_PARAM, &self.link), (TURNS_PARAM, &self.turns)] {
+            if value.len() <= PARAM_BYTES_MAX {
+                facts.link_params.push((name, value.clone()));
+            }
+        }
+        // A level names its broken rule itself.
+        facts.hides_notes = true;
+        facts.content_id = Some("level");
+        facts.hidden_parts = Some(Parts::INDEXES);
+        facts.turns = Some(Turns {
+            has_begun: self.game.has_begun(),
+            is_open: self.shown_outcome() == Outcome::Open,
+            is_waiting: self.is_waiting,
+            is_won: self.win.is_some(),
+        });
+    }
+
+    fn view(&self, scene: &Scene) -> Html {
+        view::game(scene, self)
+    }
+
+    fn on_request(&mut self, request: &ModeRequest, common: &mut Common) -> Response {
+        match request.get() {
+            Some(GameRequest::GoOn) => return self.go_on(common),
+            Some(GameRequest::Hint) => self.hint_count += 1,
+            Some(GameRequest::ToggleRule) => self.shows_rule = !self.shows_rule,
+            Some(GameRequest::Challenge) => self.copy_challenge(common),
+            None => {}
+        }
+        Response::Done
+    }
+
+    fn on_command(&mut self, command: &Command, common: &mut Common) -> Response {
+        match command {
+            Command::ApplyInput(input) => return self.take_turn(Some(input.clone()), common),
+            Command::SendTask => {
+                let task = common.player.session().borrow().task_input();
+                if task.is_some() {
+                    return self.take_turn(task, common);
+                }
+            }
+            Command::Play(true) | Command::Replay => return self.go_on(common),
+            Command::Play(false) => common.player.finish_turn(),
+            Command::Undo => self.undo_turns(false, common),
+            Command::Reset => self.undo_turns(true, common),
+            // The card of a node offers moves, so it must show the state in which they are made.
+            Command::Picture(PictureRequest::Open(part)) => {
+                if !matches!(part, ClickAction::Message(_)) {
+                    common.player.finish_turn();
+                }
+                return Response::Pass;
+            }
+            _ if command.is_unavailable_in_level() => {
+                return Response::Refused(common.translate(Text::GameUnavailable).to_owned());
+            }
+            _ => return Response::Pass,
+        }
+        Response::Done
+    }
+
+    /// Notes when time waits, and begins the ending once the level is won.
+    fn before_frame(&mut self, common: &mut Common) {
+        if !self.is_shown_by(&common.player) {
+            self.restore_player(common);
+        }
+
+        self.is_waiting = common.player.is_turn_over();
+        if self.is_waiting && self.win.is_none() && self.game.outcome() == Outcome::Won {
+            self.begin_ending(common);
+        }
+    }
+
+    fn hand_over(&self) -> String {
+        let state = HandedOver {
+            key: self.game.assignment().exercise().key.to_owned(),
+            turns: self.turns.clone(),
+            hint_count: self.hint_count,
+            challenge: self.challenge,
+            shows_rule: self.shows_rule,
+            is_won: self.win.is_some(),
+        };
+        serde_json::to_string(&state).unwrap_or_default()
     }
 }
 
-fn send_button(scene: &Scene, state: &GameState) -> Option<Html> {
-    let is_offered = state.win.is_none() && picture_offers(&scene.frame, &scene.ui, "submit");
-    is_offered.then(|| button(scene, "send-task", Text::SendTask, Some(Command::SendTask)))
-}
-
-/// Renders a button, which is disabled without a `command`.
-fn button(scene: &Scene, test_id: &'static str, label: Text, command: Option<Command>) -> Html {
-    let is_disabled = command.is_none();
-    let onclick = command.map(|command| scene.command_callback(command));
-    html! {
-        <button class="plain boxed" data-testid={test_id} aria-disabled={is_disabled.to_string()} {onclick}>
-            { icon(test_id) }<span>{ scene.translate(label) }</span>
-        </button>
+impl GameState {
+    /// Makes the page's player show the level. A level that has just been opened has the player of
+    /// its link, and the page that embeds a level can seek.
+    fn restore_player(&mut self, common: &mut Common) {
+        common.end_race();
+        common.player.replace(self.game.waiting_player());
+        self.run_id = Some(common.player.run_id());
+        self.win = None;
     }
-}
 
-/// Renders the bar with undo, the moves and their par, and the button that lets time go on.
-fn bar(scene: &Scene, state: &GameState) -> Html {
-    let game = &state.game;
-    let lang = scene.ui.lang;
-    let moves = game.moves();
-    let is_open = state.shown_outcome() == Outcome::Open;
-    let ending = state.win.as_ref().and_then(|win| win.ending.as_ref());
-    let marked = ending.and_then(|it| it.difference.as_ref()).map(|it| it.move_index);
-
-    let mut labels: Vec<_> = moves.iter().map(|step| move_label(lang, &step.input)).collect();
-    if is_open {
-        labels.push(scene.translate(Text::GameYourMove).to_owned());
+    fn is_shown_by(&self, player: &Player) -> bool {
+        let session = player.session().borrow();
+        self.run_id == Some(player.run_id())
+            && session.inputs() == self.game.moves()
+            && (self.win.is_some() || session.now() <= self.game.now())
     }
-    let items = labels.into_iter().enumerate().map(|(index, label)| {
-        let class = (index == moves.len()).then_some("game-open");
-        html! { <li {class} aria-current={(marked == Some(index)).then_some("step")}><span>{ label }</span></li> }
-    });
 
-    let (go_on, status) = match state.shown_outcome() {
-        Outcome::Won if !state.is_waiting => (Text::GameSkip, None),
-        Outcome::Won if ending.is_some() => (Text::GameReplayBoth, None),
-        Outcome::Won => (Text::GameReplay, None),
-        Outcome::Open if !state.is_waiting => (Text::GameSkip, Some(Text::GamePlays)),
-        Outcome::Open => (Text::GameGoOn, Some(Text::GameWaits)),
-        Outcome::Lost | Outcome::OutOfTime => (Text::GameGoOn, None),
-    };
-    let has_replay = ending.is_some() || !game.level().repairs.is_empty();
-    let can_go_on = is_open || state.win.is_some() && has_replay;
-    // A click on "Skip" that arrives after the end of the turn must not begin another one.
-    let command =
-        if state.is_waiting { Command::Game(GameRequest::GoOn) } else { Command::Play(false) };
-    let challenge = Some(Command::Game(GameRequest::Challenge));
+    fn show_player(&mut self, player: Player, common: &mut Common) {
+        common.player.replace(player);
+        self.run_id = Some(common.player.run_id());
+        self.is_waiting = common.player.is_turn_over();
 
-    html! {
-        <div class="game-bar">
-            { button(scene, "undo", Text::Undo, game.has_begun().then_some(Command::Undo)) }
-            { button(scene, "game-again", Text::ExerciseRestart, game.has_begun().then_some(Command::Reset)) }
-            <ol class="game-moves" data-testid="game-moves" aria-label={scene.translate(Text::GameMoves)}>{ for items }</ol>
-            <p class="game-par">
-                <b>{ format_moves(scene, moves.len()) }</b>
-                <span>{ scene.translate_with(Text::GamePar, &[&game.level().par.to_string()]) }</span>
-            </p>
-            <p class="game-time">{ status.map(|text| scene.translate(text)) }</p>
-            { button(scene, "game-go", go_on, can_go_on.then_some(command)) }
-            { state.win.as_ref().map(|_| button(scene, "game-challenge", Text::GameChallenge, challenge)) }
-        </div>
+        common.close_card();
+        let ui = common.ui_mut();
+        ui.selected = SelectedItem::System;
+        ui.picture.has_paused = false;
     }
-}
 
-fn format_moves(scene: &Scene, count: usize) -> String {
-    scene.ui.lang.translate_count(count as u64, Text::GameOneMove, Text::GameMoveCount)
+    /// Shows what a move leads to. With reduced motion, only its result is shown.
+    fn show_move(&mut self, mut player: Player, common: &mut Common) {
+        if common.device.prefers_reduced_motion {
+            player.finish_turn();
+        }
+        self.show_player(player, common);
+    }
+
+    fn go_on(&mut self, common: &mut Common) -> Response {
+        match &self.win {
+            _ if !self.is_waiting => common.player.finish_turn(),
+            Some(win) => self.show_player(self.game.ending_player(win.ending.as_ref()), common),
+            None => return self.take_turn(None, common),
+        }
+        Response::Done
+    }
+
+    /// Takes a turn, or refuses it. If the last turn is still playing, its rest is skipped.
+    fn take_turn(&mut self, input: Option<Input>, common: &mut Common) -> Response {
+        common.player.finish_turn();
+        let lang = selected_language();
+        Response::Refused(match self.game.take_turn(input) {
+            Ok(player) => {
+                self.store_turns(common);
+                self.show_move(player, common);
+                return Response::Done;
+            }
+            Err(Refusal::Over) => lang.translate(Text::GameOver).to_owned(),
+            Err(Refusal::Rejected(reason)) => reason,
+            Err(Refusal::Violation(RuleViolation::TooMany(max))) => {
+                lang.translate_with(Text::GameNoMovesLeft, &[&max.to_string()])
+            }
+            Err(Refusal::Violation(_)) => lang.translate(Text::GameUnavailable).to_owned(),
+        })
+    }
+
+    fn undo_turns(&mut self, undoes_all: bool, common: &mut Common) {
+        if undoes_all {
+            self.game.start_over();
+        } else {
+            self.game.undo();
+        }
+        self.win = None;
+        self.store_turns(common);
+        self.show_player(self.game.waiting_player(), common);
+    }
+
+    /// Stores the turns for the next visit. A level that has been won begins anew then.
+    fn store_turns(&mut self, common: &mut Common) {
+        self.write_turns();
+        let Some(exercise) = &common.ui.exercise else { return };
+        let is_unfinished = self.game.has_begun() && self.win.is_none();
+        let edit = if is_unfinished {
+            DraftEdit::Type(self.turns.as_str().into())
+        } else {
+            DraftEdit::Discard
+        };
+        common.edit_draft(exercise.draft_id(TURNS_KIND), edit);
+    }
+
+    fn begin_ending(&mut self, common: &mut Common) {
+        let moves = self.game.moves();
+        let Ok(code) = self.game.assignment().completion_code(&moves) else { return };
+        common.publish_completion_code(&code);
+
+        let ending = self.game.ending();
+        if ending.is_none() && common.device.prefers_reduced_motion {
+            // The end of the repairs would hide the win, so they wait for "Replay".
+            self.show_player(self.game.waiting_player(), common);
+        } else {
+            self.show_move(self.game.ending_player(ending.as_ref()), common);
+        }
+        common.ui_mut().forget_selection();
+        common.next_focus = Some("game-result");
+
+        self.win = Some(Win { code, ending });
+        self.store_turns(common);
+        if let Some(index) = self.index() {
+            self.progress = Progress::record(index, moves.len(), common.storage_mut());
+        }
+    }
+
+    fn copy_challenge(&self, common: &mut Common) {
+        let level_url = match self.index() {
+            Some(index) => common.address.playground_url(&format!("game={}", index + 1)),
+            None => common.address.exercise_url(&self.link, None),
+        };
+        common.copy_link(format!("{level_url}&beat={}", self.game.moves().len()));
+    }
 }

@@ -1,231 +1,350 @@
-//! The workspace for a user's policy script: the editor next to the stage (the run's picture), with
-//! a comparison against built-in policies or an exercise's tests below. A script's role is the kind
-//! of policy that it implements.
+//! The editor of a policy script, whose role is the kind of policy that it implements. Each working
+//! version reruns the scenario up to the same simulated time.
 
-pub(super) mod code;
-mod reference;
-mod comparison;
-mod exercise;
+mod state;
+mod view;
 
-use crate::browser::{self, save};
-use crate::stage::stage;
-use crate::state::script::{EditorState, ScriptRequest, ScriptStatus};
-use crate::state::{Command, Scene, filter_callback};
-use crate::widgets::icons::icon;
-use crate::widgets::stylesheet::Stylesheet;
-use code::CodeField;
-use comparison::Comparison;
+pub use state::ScriptRequest;
+
+use crate::inspector::inspector;
+use crate::page::{Common, Effect, Mode, Opened, Opening, Response};
+use crate::state::draft::DraftEdit;
+use crate::state::mode::{ModeFacts, ModeRequest};
+use crate::state::{Command, Scene, SelectedItem};
+use state::{EditorState, ScriptStatus, draft_of, followed_text, running_script};
 use std::rc::Rc;
-use switchyard_api::script::{self, Role, Script, Slider};
-use switchyard_view::effective;
-use switchyard_view::numbers::format_time;
-use switchyard_view::script::role_texts;
-use switchyard_view::text::{Text, example_title};
-use wasm_bindgen_futures::spawn_local;
-use web_sys::HtmlSelectElement;
-use yew::{Event, Html, Properties, TargetCast, component, html, use_effect_with, use_memo};
+use switchyard_api::clock::Time;
+use switchyard_api::interpreter::script_error;
+use switchyard_api::link;
+use switchyard_api::scenario::RunConfig;
+use switchyard_api::script::{Role, Script, ScriptError, compile_and_list_params};
+use switchyard_text::Message;
+use switchyard_view::script::{compile, infer_role, sample_scenario, trial_run_error};
+use switchyard_view::text::Text;
+use switchyard_view::{effective, library};
+use yew::{Html, html};
 
-/// The styles of the workspace and of its code field.
-pub(super) const STYLESHEET: &str = include_str!("script/style.css");
+/// The parameter of a link that has the role, while the run has no script for it yet.
+const LINK_PARAM: &str = "write";
 
-/// Maximum number of lines of script output that the editor shows.
-const PRINTED_LINES_MAX: usize = 50;
-
-/// Renders the script workspace.
-pub fn editor(scene: &Scene, state: &EditorState) -> Html {
-    html! { <Editor scene={scene.clone()} state={state.clone()} /> }
+/// Opens the editor for a command, a `.rhai` file, the parameter `write`, or a run with a script.
+pub fn open(opening: Opening, common: &mut Common) -> Opened {
+    let editor = match opening {
+        Opening::Command(Command::OpenScript(role)) => open_on_run(*role, common),
+        Opening::Command(Command::OpenSampleScript(role)) => open_on_scenario(*role, None, common),
+        Opening::Command(Command::OpenFile(name, bytes)) if name.ends_with(".rhai") => {
+            return open_file(name, bytes, common).map_or(Opened::Handled, Opened::mode);
+        }
+        Opening::Address => open_at_address(common),
+        Opening::Run(_) if common.ui.exercise.is_some() => EditorState::for_run(common),
+        // A figure shows only the run of a script.
+        Opening::Run(params) if common.ui.embed.is_none() => {
+            let role = params.get(LINK_PARAM).and_then(|key| Role::from_key(key));
+            let has_effect = |role: &Role| {
+                common.player.session().borrow().config().scenario.has_decisions_for(*role)
+            };
+            let requested = role.filter(has_effect).map(|role| EditorState::for_role(role, common));
+            requested.or_else(|| EditorState::for_run(common))
+        }
+        _ => None,
+    };
+    editor.map_or(Opened::No, Opened::mode)
 }
 
-#[derive(PartialEq, Properties)]
-struct Props {
-    scene: Scene,
-    state: EditorState,
+/// Opens the editor on the run, or on a sample scenario if the role has no effect in the run.
+fn open_on_run(role: Role, common: &mut Common) -> Option<EditorState> {
+    let suits_run = match &common.ui.exercise {
+        Some(exercise) => exercise.assignment.coding().is_some_and(|rules| rules.role() == role),
+        None => {
+            common.player.session().borrow().model().written_scenario().has_decisions_for(role)
+                && common.frame.protocol_frames.is_empty()
+        }
+    };
+    if !suits_run {
+        return open_on_scenario(role, None, common);
+    }
+
+    common.end_comparisons();
+    let ui = common.ui_mut();
+    // Reset the scenario's parameter slider.
+    ui.knob = None;
+    ui.selected = SelectedItem::System;
+    common.ask(Effect::FocusSoon("script"));
+    match common.ui.exercise {
+        Some(_) => EditorState::for_run(common),
+        None => Some(EditorState::for_role(role, common)),
+    }
 }
 
-#[component]
-fn Editor(Props { scene, state }: &Props) -> Html {
-    let role = state.role;
-    let script = effective::script(scene.frame.session().model(), role).cloned();
-    // The script's adjustable parameters.
-    let sliders = use_memo((role, script.clone()), |(role, script)| {
-        script
-            .as_ref()
-            .and_then(|script| script::compile_and_list_params(*role, script).ok())
-            .unwrap_or_default()
-    });
-    let active_exercise = scene.ui.exercise.as_ref();
-    let [_role_name, role_description] = role_texts(role);
+/// Opens the editor on `scenario`, or else on the role's sample.
+fn open_on_scenario(
+    role: Role,
+    scenario: Option<RunConfig>,
+    common: &mut Common,
+) -> Option<EditorState> {
+    let (config, at) = match scenario {
+        Some(config) => (config, Time::ZERO),
+        None => {
+            let (sample, at) = sample_scenario(role);
+            (sample.into(), at)
+        }
+    };
+    if !config.scenario.has_decisions_for(role) || !common.begin_scenario(Ok(config), "") {
+        return None;
+    }
 
-    html! {
-        <div class="desk" data-testid="desk">
-            <Stylesheet text={STYLESHEET} />
-            <header class="desk-head">
-                if let Some(active_exercise) = active_exercise {
-                    <p class="desk-task" data-testid="lead">{ active_exercise.assignment.file().task.translate(scene.ui.lang.tag()) }</p>
-                } else {
-                    <h2 data-testid="lead">{ scene.translate(role_description) }</h2>
-                    { role_selector(scene, role) }
-                    <button class="plain square" data-testid="close-script" title={scene.translate(Text::ScriptClose)} aria-label={scene.translate(Text::ScriptClose)}
-                        onclick={scene.command_callback(Command::Script(ScriptRequest::Close))}>{ icon("close") }</button>
+    common.end_race();
+    common.player.seek(at);
+    common.player.set_playing(false);
+    common.ui_mut().exercise = None;
+    Some(EditorState::for_role(role, common))
+}
+
+/// Opens the editor for the parameter `write`, unless the address has a run or an exercise. An
+/// empty value means the queue.
+fn open_at_address(common: &mut Common) -> Option<EditorState> {
+    let address = &common.address;
+    let has_exercise = address.exercise().is_some() && address.in_fragment("write").is_none();
+    if has_exercise || link::is_link(&address.fragment) {
+        return None;
+    }
+    let key = address.parameter("write")?;
+    let role = if key.is_empty() { Role::Queue } else { Role::from_key(&key)? };
+    open_on_scenario(role, common.builtin_in_address().and_then(library::builtin_config), common)
+}
+
+/// Opens a file in the editor of the role whose function it defines, or else in the editor that is
+/// already open.
+fn open_file(name: &str, bytes: &[u8], common: &mut Common) -> Option<EditorState> {
+    let source =
+        String::from_utf8_lossy(bytes).trim_start_matches('\u{feff}').replace("\r\n", "\n");
+    let open_role = common.ui.mode.edited_role;
+    let role = match infer_role(&source).or(open_role) {
+        Some(role) if open_role == Some(role) => role,
+        Some(role) if open_role.is_none() || common.ui.exercise.is_none() => {
+            open_on_run(role, common)?.role
+        }
+        refused => {
+            let reason = if refused.is_some() { Text::ScriptOtherRole } else { Text::ScriptNoRole };
+            common.show_file_error(name, common.translate(reason));
+            return None;
+        }
+    };
+
+    let editor = EditorState::untried(role, &source);
+    editor.store(DraftEdit::Replace(Rc::clone(&editor.source)), common);
+    Some(editor)
+}
+
+impl Mode for EditorState {
+    fn describe(&self, facts: &mut ModeFacts, common: &Common) {
+        let exercise_title = common.ui.exercise.as_ref().and_then(|it| it.title(common.ui.lang));
+        facts.key = "script";
+        facts.title =
+            Some(exercise_title.unwrap_or(common.translate(Text::ScriptTitle)).to_owned());
+        facts.edited_role = Some(self.role);
+        if effective::script(common.player.session().borrow().model(), self.role).is_none() {
+            facts.link_params = vec![(LINK_PARAM, self.role.key().to_owned())];
+        }
+    }
+
+    fn view(&self, scene: &Scene) -> Html {
+        let shows_inspector = scene.ui.embed.is_none() && scene.ui.selected != SelectedItem::System;
+        html! { <>{ view::editor(scene, self) } if shows_inspector { { inspector(scene) } }</> }
+    }
+
+    fn on_request(&mut self, request: &ModeRequest, common: &mut Common) -> Response {
+        let Some(request) = request.get() else { return Response::Unchanged };
+        match request {
+            ScriptRequest::Close => {
+                // The stage is the animated picture of the run.
+                common.ask(Effect::FocusSoon("stage"));
+                return Response::Close;
+            }
+            ScriptRequest::TrySource(source) => self.try_source(source, common),
+            ScriptRequest::Replace(source) => {
+                if !self.is_given(&self.source, common) {
+                    self.store(DraftEdit::Type(Rc::clone(&self.source)), common);
+                    self.store(DraftEdit::SetAside, common);
                 }
-            </header>
-            <div class="desk-side">
-                { code_editor(scene, state, script.as_ref(), &sliders) }
-                { reference::reference_table(scene, role, &sliders) }
-            </div>
-            { stage(scene) }
-            if let Some(active_exercise) = active_exercise {
-                <exercise::Tests scene={scene.clone()} exercise={Rc::clone(active_exercise)} script={if state.status == ScriptStatus::Running { script } else { None }} />
-            } else {
-                <Comparison scene={scene.clone()} {role} />
+                self.try_source(source, common);
             }
-        </div>
-    }
-}
-
-fn code_editor(
-    scene: &Scene,
-    state: &EditorState,
-    script: Option<&Script>,
-    sliders: &[Slider],
-) -> Html {
-    let failure = scene
-        .frame
-        .session()
-        .world()
-        .script_fault()
-        .filter(|failure| failure.role == state.role)
-        .cloned();
-    // A source is `Untried` until the interpreter has loaded. `stopped` is the time at which an
-    // error ended the run.
-    let (fault, stopped) = match &state.status {
-        ScriptStatus::Faulty(fault) => (Some(fault.clone()), None),
-        ScriptStatus::Running => failure.map(|failure| (failure.fault, failure.at)).unzip(),
-        ScriptStatus::Untried => (None, None),
-    };
-
-    let note = match &state.status {
-        ScriptStatus::Untried => html! { <Loading scene={scene.clone()} state={state.clone()} /> },
-        ScriptStatus::Faulty(_) if script.is_some() => {
-            html! { scene.translate(Text::ScriptLastValidShown) }
+            ScriptRequest::RestoreEarlier => {
+                if let Some(source) = self.store(DraftEdit::RestoreEarlier, common) {
+                    self.try_source(source, common);
+                }
+            }
+            ScriptRequest::SetParam(name, value) => self.set_param(&name, value, common),
+            ScriptRequest::ShowSeed(seed) => self.show_seed(seed, common),
+            ScriptRequest::Solved => self.post_solved(common),
         }
-        _ => html! { scene.translate(Text::ScriptRuns) },
-    };
-
-    let ontry = scene.emit.reform(|source| Command::Script(ScriptRequest::TrySource(source)));
-    html! {
-        <section class="desk-editor" aria-labelledby="desk-title">
-            <header>
-                <h3 id="desk-title">{ scene.translate(Text::ScriptYours) }</h3>
-                // An example may be the solution of an exercise.
-                if scene.ui.exercise.is_none() { { examples(scene, state) } } else { { exercise::start_over_button(scene) } }
-                { download_button(scene, state) }
-            </header>
-            <CodeField key={state.role.key()} source={Rc::clone(&state.source)} {fault} {stopped} lang={scene.ui.lang} {ontry} />
-            <p class="desk-note" role="status" data-testid="script-status">{ note }</p>
-            { printed_output(scene, state.role) }
-            { reference::sliders(scene, sliders) }
-        </section>
+        Response::Done
     }
-}
 
-/// Renders the last lines that the script printed up to the current simulated time.
-fn printed_output(scene: &Scene, role: Role) -> Html {
-    let session = scene.frame.session();
-    let world = session.world();
-    let output: Vec<_> = world.script_output().iter().filter(|line| line.role == role).collect();
-    let last = &output[output.len().saturating_sub(PRINTED_LINES_MAX)..];
-    let lines: Vec<_> =
-        last.iter().map(|line| format!("{}  {}", format_time(line.at), line.text)).collect();
-    let is_empty = lines.is_empty();
-    let is_truncated = world.is_script_output_truncated();
-    let text = lines.join("\n");
-    html! {
-        if !is_empty {
-            <div class="desk-printed" data-testid="script-printed" role="group" aria-label={scene.translate(Text::ScriptPrinted)} tabindex="0">
-                if is_truncated { <p>{ scene.translate(Text::ScriptPrintedCut) }</p> }
-                <pre>{ text }</pre>
-            </div>
+    fn on_command(&mut self, command: &Command, common: &mut Common) -> Response {
+        match command {
+            Command::ShowPanel(_) | Command::FocusFilter if common.ui.exercise.is_none() => {
+                Response::GiveWay
+            }
+            _ => Response::Pass,
         }
     }
+
+    /// Shows the edit that another tab has made of the same script, or in the same exercise.
+    fn on_storage(&mut self, common: &mut Common) {
+        let draft = draft_of(self.role, &common.player.session().borrow(), &common.ui);
+        let text = followed_text(&draft, &common.ui);
+        if text != self.stored {
+            self.stored.clone_from(&text);
+            // An edit that runs has moved the draft to a new base.
+            let text = text.or_else(|| draft.newest().cloned());
+            if let Some(text) = text.filter(|text| *text != self.source) {
+                self.source = text;
+                self.status = ScriptStatus::Untried;
+            }
+        }
+    }
+
+    #[cfg(test)]
+    fn shown_work(&self) -> String {
+        self.source.to_string()
+    }
 }
 
-/// Fetches the interpreter without blocking the page, and then runs the editor's source.
-#[component]
-fn Loading(Props { scene, state }: &Props) -> Html {
-    let emit = scene.emit.clone();
-    use_effect_with(state.clone(), move |state| {
-        let source = Rc::clone(&state.source);
-        let alive = Rc::new(());
-        let weak_alive = Rc::downgrade(&alive);
-        spawn_local(async move {
-            switchyard_script_loader::preload().await;
-            if weak_alive.upgrade().is_some() {
-                emit.emit(Command::Script(ScriptRequest::TrySource(source)));
+impl EditorState {
+    /// Applies `edit` to the draft of the running script, and returns the draft's text.
+    fn store(&self, edit: DraftEdit, common: &mut Common) -> Option<Rc<str>> {
+        let mut draft = draft_of(self.role, &common.player.session().borrow(), &common.ui);
+        draft.apply(edit, common.storage_mut());
+        draft.text().cloned()
+    }
+
+    /// Returns whether `source` is an example or the exercise's starter, and so no work of the user.
+    fn is_given(&self, source: &str, common: &Common) -> bool {
+        match common.ui.exercise.as_ref().and_then(|exercise| exercise.assignment.coding()) {
+            Some(rules) => rules.starter_script().source() == source,
+            None => self.role.examples().any(|example| example.source == source),
+        }
+    }
+
+    fn try_source(&mut self, source: Rc<str>, common: &mut Common) {
+        let old = running_script(self.role, &common.player);
+        let mut draft = draft_of(self.role, &common.player.session().borrow(), &common.ui);
+        let outcome = compile(self.role, &source, old.as_ref()).and_then(|script| {
+            if old.as_ref() == Some(&script) {
+                return Ok(());
             }
+            // The draft of an exercise is all of the work.
+            if old.is_some() && common.ui.exercise.is_none() {
+                common.mark_dirty();
+            }
+            let config = self.config_with_script(script, common);
+            trial_run_error(&config).map_or_else(|| rerun_to_current_time(config, common), Err)
         });
-        move || drop(alive)
-    });
-    html! { <span class="desk-loading">{ scene.translate(Text::ScriptLoading) }</span> }
-}
 
-fn role_selector(scene: &Scene, current: Role) -> Html {
-    let onchange = filter_callback(&scene.emit, |event: Event| {
-        Some(Command::Script(ScriptRequest::OpenSample(Role::from_key(&browser::selected_value(
-            &event,
-        )?)?)))
-    });
-    html! {
-        <select data-testid="script-role" aria-label={scene.translate(Text::ScriptRole)} {onchange}>
-            { for Role::ALL.map(|role| html! {
-                // A `<select>` ignores `selected` once the user has changed it, so the key
-                // recreates its options.
-                <option key={format!("{}/{}", current.key(), role.key())} value={role.key()} selected={role == current}>{ scene.translate(role_texts(role)[0]) }</option>
-            }) }
-        </select>
-    }
-}
-
-fn examples(scene: &Scene, state: &EditorState) -> Html {
-    let role = state.role;
-    let current_key = role
-        .examples()
-        .find(|example| *example.source == *state.source)
-        .map_or("", |example| example.key);
-    let onchange = filter_callback(&scene.emit, move |event: Event| {
-        let key = event.target_dyn_into::<HtmlSelectElement>()?.value();
-        Some(Command::Script(ScriptRequest::TrySource(
-            role.examples().find(|example| example.key == key)?.source.into(),
-        )))
-    });
-    let option = |key: &'static str, title: &str| {
-        html! { <option key={format!("{current_key}/{key}")} value={key} selected={key == current_key} disabled={key.is_empty()}>{ title }</option> }
-    };
-    let options =
-        role.examples().map(|example| option(example.key, example_title(scene.ui.lang, &example)));
-    html! {
-        <select data-testid="script-examples" aria-label={scene.translate(Text::ScriptExamples)} {onchange}>
-            { for [option("", scene.translate(Text::ScriptExamples))].into_iter().chain(options) }
-        </select>
-    }
-}
-
-fn download_button(scene: &Scene, state: &EditorState) -> Html {
-    let name = format!(
-        "{}.rhai",
-        scene
-            .ui
-            .exercise
-            .as_ref()
-            .map_or(state.role.key(), |active_exercise| active_exercise.assignment.name())
-    );
-    let label = scene.translate_with(Text::SaveNamedFile, &[&name]);
-    let source = Rc::clone(&state.source);
-    let emit = scene.emit.clone();
-    let onclick = move |_| {
-        if let Err(error) = save::text(&source, &name) {
-            emit.emit(Command::ReadFailed(name.clone(), error));
+        if common.ui.exercise.is_some() || !self.is_given(&source, common) {
+            // The stored draft is tied to the running script, so move it to the new version.
+            let running = running_script(self.role, &common.player);
+            draft.rebase(running.as_ref().map_or("", Script::source));
+            // The editor may have opened with the draft of another base, and never shown this one.
+            let is_unseen = |text: &&Rc<str>| **text != self.source && !self.is_given(text, common);
+            let edit = match draft.text().filter(is_unseen) {
+                Some(_) => DraftEdit::Replace(Rc::clone(&source)),
+                None => DraftEdit::Type(Rc::clone(&source)),
+            };
+            draft.apply(edit, common.storage_mut());
         }
-    };
-    html! { <button class="plain square" data-testid="script-save" title={label.clone()} aria-label={label} {onclick}>{ icon("download") }</button> }
+        let draft = draft_of(self.role, &common.player.session().borrow(), &common.ui);
+        self.stored = followed_text(&draft, &common.ui);
+        self.status = outcome.map_or_else(ScriptStatus::Faulty, |()| ScriptStatus::Running);
+        self.source = source;
+    }
+
+    /// Gives the running script's parameter `name` a value. If the script fails with it, the failure
+    /// is shown as a halted run.
+    fn set_param(&mut self, name: &str, value: f64, common: &mut Common) {
+        let Some(script) = running_script(self.role, &common.player) else { return };
+        // The slider may be that of an earlier script, and a link with its value would not open.
+        let sliders = compile_and_list_params(self.role, &script).unwrap_or_default();
+        if sliders.iter().any(|slider| slider.name == name) {
+            let config = self.config_with_script(script.with(name, value), common);
+            self.report_error(rerun_to_current_time(config, common));
+        }
+    }
+
+    /// Returns the current run's configuration, including manual inputs, with `script` as its
+    /// policy. A code exercise uses its own configuration instead.
+    fn config_with_script(&self, script: Script, common: &Common) -> RunConfig {
+        let session = common.player.session().borrow();
+        if let Some(code_rules) =
+            common.ui.exercise.as_ref().and_then(|exercise| exercise.assignment.coding())
+        {
+            return code_rules.config(&script, session.model().seed());
+        }
+        let current = session.to_config();
+        let scripted = current.scenario.with_script(self.role, script);
+        let mut config = effective::with_policy_from(&current, scripted, self.role);
+        // The summary and the lanes (the settings that a race compares) describe the previous
+        // policy.
+        config.scenario.summary.clear();
+        config.scenario.lanes.clear();
+        config
+    }
+
+    fn report_error(&mut self, outcome: Result<(), ScriptError>) {
+        if let Err(fault) = outcome {
+            self.status = ScriptStatus::Faulty(fault);
+        }
+    }
+
+    /// Runs the exercise's script with `seed` and seeks to the end, which is the state that the
+    /// exercise's tests measure.
+    fn show_seed(&mut self, seed: u64, common: &mut Common) {
+        let (Some(exercise), Some(script)) =
+            (common.ui.exercise.clone(), running_script(self.role, &common.player))
+        else {
+            return;
+        };
+        let Some(code_rules) = exercise.assignment.coding() else { return };
+        self.report_error(rerun_to_current_time(code_rules.config(&script, seed), common));
+        common.player.seek(Time::NEVER);
+        common.player.set_playing(false);
+        common.ask(Effect::FocusSoon("stage"));
+    }
+
+    /// Reports a code exercise as solved. There is no completion code, because the script itself is
+    /// submitted.
+    fn post_solved(&self, common: &mut Common) {
+        let (Some(exercise), Some(script)) =
+            (common.ui.exercise.clone(), running_script(self.role, &common.player))
+        else {
+            return;
+        };
+        if common.ui.embed.is_some() {
+            exercise.remember_solution(script.source(), common.storage_mut());
+            common.post_event(vec![
+                ("event", "solved".into()),
+                ("code", String::new()),
+                ("script", script.source().into()),
+            ]);
+        } else {
+            exercise.store_for_lessons("", common.storage_mut());
+        }
+    }
+}
+
+/// Replaces the run and seeks to the same simulated time, so that two versions can be compared. A
+/// finished run is shown at its end.
+fn rerun_to_current_time(config: RunConfig, common: &mut Common) -> Result<(), ScriptError> {
+    let player = &mut common.player;
+    let (was_playing, speed, at) =
+        (player.is_playing(), player.speed_override(), player.target_time());
+    player.load(config).map_err(|error| script_error(0, Message::verbatim(error.to_string())))?;
+    if let Some(speed) = speed {
+        player.set_speed(speed);
+    }
+    player.seek(at);
+    player.set_playing(was_playing);
+    common.note_revision();
+    Ok(())
 }

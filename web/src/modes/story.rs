@@ -1,172 +1,294 @@
-//! The page of a story: the picture, one sentence, and the buttons that lead on and back. It also
-//! serves a presentation and an embedded figure.
+//! A story that is being read: opening one, and the commands that mean something else in it.
 
-pub mod recorder;
+mod view;
 
-use super::protocols::replica_rings;
-use crate::stage::caption::Caption;
-use crate::stage::picture::picture;
-use crate::stage::system;
-use crate::state::present::PresentRequest;
-use crate::state::story::StoryRequest;
+use crate::page::{Answer, Common, Effect, Mode, Opened, Opening, Response, RunChange};
+use crate::state::mode::{ModeFacts, StoryFacts};
+use crate::state::recorder::RecorderRequest;
 use crate::state::{Command, Direction, Scene};
-use crate::widgets::stylesheet::Stylesheet;
-use switchyard_api::program;
-use switchyard_view::library::opening_index;
-use switchyard_view::story::{OPENING_STORY, PROTOCOL_STORIES, Progress, Reading};
-use switchyard_view::text::Text;
-use yew::{Html, html};
+use serde::{Deserialize, Serialize};
+use std::rc::Rc;
+use switchyard_api::clock::Time;
+use switchyard_api::exercise::Assignment;
+use switchyard_api::scenario::from_text;
+use switchyard_text::with_language;
+use switchyard_view::actions::Verb;
+use switchyard_view::player::Player;
+use switchyard_view::story::{
+    Bookmark, OPENING_STORY, Progress, Reading, STEPS_MAX, Story, builtin_keys,
+};
+use switchyard_view::text::{Lang, Text};
+use yew::Html;
 
-const STYLESHEET: &str = include_str!("story/style.css");
+const KEY: &str = "story";
 
-/// Renders the story, or an empty stage while it loads. `announcement` describes the latest event.
-pub fn story_page(scene: &Scene, announcement: &str) -> Html {
-    html! {
-        <>
-            <Stylesheet text={STYLESHEET} />
-            { scene.ui.story.as_ref().map(|reading| contents(scene, reading, announcement)) }
-        </>
-    }
+/// The state of the open story.
+struct StoryState {
+    /// The story's key or link.
+    address: Rc<str>,
+    /// The story's file or link, once it has been loaded.
+    text: String,
+    /// The reader's place, once the story has been loaded.
+    reading: Option<Reading>,
+    /// The number of the step at which the story opens.
+    first_step: usize,
 }
 
-fn contents(scene: &Scene, reading: &Reading, announcement: &str) -> Html {
-    let lang = scene.ui.lang;
-    let drawing = if !program::is_small() && !scene.frame.protocol_frames.is_empty() {
-        replica_rings(scene)
-    } else if scene.ui.shows_system(&scene.frame) {
-        system::picture(scene)
-    } else {
-        picture(scene)
-    };
-
-    let mut sentence = Vec::new();
-    let mut spoken = String::new();
-    for (piece, is_name) in reading.sentence(lang) {
-        sentence.push(if is_name {
-            html! { <b>{ piece }</b> }
-        } else {
-            join_to_chinese(piece).into()
-        });
-        spoken += piece;
-    }
-    let notice = match reading.progress() {
-        Progress::Stranded => reading.describe_obstacle(lang),
-        _ => reading.has_left_story().then(|| scene.translate(Text::StoryBranched).to_owned()),
-    };
-    let telling = if reading.is_narrated() {
-        html! { <Caption ..scene.clone() /> }
-    } else {
-        html! { <p class="story-say" data-testid="story-say">{ for sentence }</p> }
-    };
-
-    html! {
-        <main id="story" data-testid="story" data-step={reading.position().to_string()}>
-            <section class="stage" id="stage" data-testid="stage" aria-label={scene.translate(Text::Stage)} tabindex="-1">{ drawing }</section>
-            <div class="story-text">{ telling }</div>
-            { buttons(scene, reading) }
-            <p class="unseen" role="status" data-testid="story-aloud">{ notice.clone().unwrap_or(spoken) }</p>
-            <p class="unseen" role="status">{ if reading.is_narrated() { announcement } else { "" } }</p>
-            { footer(scene, reading, notice) }
-        </main>
-    }
+/// The state that another program continues from.
+#[derive(Serialize, Deserialize)]
+struct HandedOver {
+    address: String,
+    text: String,
+    bookmark: Option<Bookmark>,
 }
 
-/// Makes each space before a Chinese character unbreakable, so that a number or a name stays with
-/// its measure word.
-fn join_to_chinese(text: &str) -> String {
-    let mut joined = String::new();
-    for character in text.chars() {
-        if ('\u{4e00}'..='\u{9fff}').contains(&character) && joined.ends_with(' ') {
-            joined.pop();
-            joined.push('\u{a0}');
+/// Opens the story that a command, a file or the address names.
+pub fn open(opening: Opening, common: &mut Common) -> Opened {
+    match opening {
+        Opening::Command(Command::OpenStory(key)) => {
+            common.flush_address();
+            common.begin_history_entry();
+            load(key, 1, common)
         }
-        joined.push(character);
-    }
-    joined
-}
-
-/// Returns whether the story is the opening one in the playground, which leads on to the sandbox.
-fn is_opening(scene: &Scene, reading: &Reading) -> bool {
-    &*reading.address == OPENING_STORY && scene.ui.embed.is_none()
-}
-
-/// Returns the command that ends the story.
-fn exit(scene: &Scene, reading: &Reading) -> Command {
-    if is_opening(scene, reading) {
-        Command::OpenBuiltin(opening_index())
-    } else {
-        Command::Story(StoryRequest::Leave)
+        Opening::Command(Command::OpenFile(_, bytes)) => match str::from_utf8(bytes) {
+            Ok(text) if Story::is_file(text) && !Assignment::is_file(text) => load(text, 1, common),
+            _ => Opened::No,
+        },
+        Opening::Address => match common.address.in_fragment("story") {
+            Some(address) => load(&address, step_in_address(common), common),
+            None => Opened::No,
+        },
+        Opening::Figure(options) => match &options.story {
+            Some(address) => load(address, step_in_address(common), common),
+            None => Opened::No,
+        },
+        Opening::HandOver(KEY, state) => take_over(state, common).unwrap_or(Opened::No),
+        _ => Opened::No,
     }
 }
 
-/// Renders the two buttons. They stay the same elements in every state, and so keep the focus.
-fn buttons(scene: &Scene, reading: &Reading) -> Html {
-    let progress = reading.progress();
-    let go = |direction| Command::Story(StoryRequest::Move(direction));
-    let has_ended = progress == Progress::Telling && reading.is_at_end();
-    let offers_game = has_ended && is_opening(scene, reading);
-    let (label, command) = match progress {
-        Progress::Stranded => (Text::StoryExplore, Command::Story(StoryRequest::Leave)),
-        _ if offers_game => (Text::StorySandbox, exit(scene, reading)),
-        _ if has_ended => (Text::StoryExplore, exit(scene, reading)),
-        _ => (Text::StoryNext, go(Direction::Forward)),
+fn step_in_address(common: &Common) -> usize {
+    let step = common.address.in_fragment("step").and_then(|step| step.parse::<u8>().ok());
+    step.map_or(1, usize::from)
+}
+
+/// Loads the story at `address`, which is a built-in key, a link, or the text of a file.
+fn load(address: &str, first_step: usize, common: &mut Common) -> Opened {
+    let address = if address.is_empty() { OPENING_STORY } else { address };
+    let mut state =
+        StoryState { address: address.into(), text: String::new(), reading: None, first_step };
+    if builtin_keys().any(|key| key == address) {
+        common.player.set_playing(false);
+        common.ask(Effect::Fetch(state.url(common)));
+        return Opened::mode(state);
+    }
+
+    // The text of a file would lose its line breaks in the address bar.
+    if address.contains(':') {
+        state.address = Story::link_to(address).into();
+    }
+    if state.begin(Ok(address.to_owned()), common) { Opened::mode(state) } else { Opened::Handled }
+}
+
+/// Continues the story of another program, whose run the page has already.
+fn take_over(state: &str, common: &mut Common) -> Option<Opened> {
+    let HandedOver { address, text, bookmark } = from_text(state).ok()?;
+    let Some(bookmark) = bookmark else {
+        return Some(load(&address, step_in_address(common), common));
     };
-    let has_left = reading.has_left_story();
-    let is_at_start = progress == Progress::Telling && reading.position() == 1;
 
-    html! {
-        <div class="story-buttons">
-            <button class="lead-do secondary" data-testid="story-back" aria-disabled={is_at_start.to_string()} onclick={scene.command_callback(go(Direction::Back))}>
-                { scene.translate(if has_left { Text::StoryReturn } else { Text::StoryBack }) }
-            </button>
-            <button class={if offers_game { "lead-do secondary" } else { "lead-do" }} data-testid="story-next" onclick={scene.command_callback(command)}>{ scene.translate(label) }</button>
-            if offers_game {
-                // A level cannot be presented.
-                <a class="lead-do" data-testid="story-game" href="#game=1" onclick={scene.command_callback(Command::Present(PresentRequest::End))}>{ scene.translate(Text::GameTitle) }</a>
+    let (mut reading, _) = read(&Ok(text.clone()), &address, common).ok()?;
+    reading.resume(bookmark, &common.player);
+    common.clear_page_for_story();
+    let reading = Some(reading);
+    Some(Opened::mode(StoryState { address: address.into(), text, reading, first_step: 1 }))
+}
+
+/// Reads the story in `text`, and returns it at its first step.
+fn read(
+    text: &Result<String, String>,
+    address: &str,
+    common: &mut Common,
+) -> Result<(Reading, Player), String> {
+    let source = Story::parse(text.as_ref()?)?;
+    let mut opened = Err(String::new());
+    common.with_story_limits(&mut |_, limits| {
+        opened = Reading::open(source.clone(), address, limits)
+    });
+    opened
+}
+
+impl Mode for StoryState {
+    fn describe(&self, facts: &mut ModeFacts, common: &Common) {
+        let reading = self.reading.as_ref();
+        facts.key = KEY;
+        facts.title = reading.map(|it| it.story.title.translate(common.ui.lang.tag()).to_owned());
+        facts.fragment = Some(match reading.map_or(self.first_step, Reading::position) {
+            0 | 1 => format!("story={}", self.address),
+            step => format!("story={}&step={step}", self.address),
+        });
+        facts.hidden_parts = reading.map(Reading::hidden);
+        facts.story = Some(StoryFacts {
+            address: Rc::clone(&self.address),
+            story: reading.map(|reading| Rc::clone(&reading.story)),
+            pointed: reading.and_then(Reading::pointed),
+        });
+    }
+
+    fn view(&self, scene: &Scene) -> Html {
+        view::story_page(scene, self.reading.as_ref())
+    }
+
+    /// Turns the commands that move through a run into moves through the story. A command that
+    /// needs the whole playground ends the story.
+    fn on_command(&mut self, command: &Command, common: &mut Common) -> Response {
+        match command {
+            Command::Step => self.move_by_step(Direction::Forward, common),
+            Command::StepBack | Command::Undo => self.move_by_step(Direction::Back, common),
+            Command::Seek(Time::ZERO) => {
+                for _ in 0..self.reading.as_ref().map_or(0, Reading::position) {
+                    self.move_by_step(Direction::Back, common);
+                }
             }
-        </div>
+            Command::SeekEnd => self.skip_to(STEPS_MAX, common),
+            Command::Play(_) if self.is_stranded() => return Response::Pass,
+            // A click on a chart or a tier does nothing.
+            Command::Play(_) | Command::Seek(_) | Command::Select(_) => {}
+            Command::Reset if common.ui.embed.is_some() => return Response::Pass,
+            Command::Record(RecorderRequest::Open) if self.reading.is_some() => {
+                return Response::Pass;
+            }
+            Command::OpenStory(_)
+            | Command::ApplyInput(_)
+            | Command::SendTask
+            | Command::Picture(_)
+            | Command::Present(_)
+            | Command::SetSpeed(_)
+            | Command::AutoSpeed
+            | Command::SetLayout(_)
+            | Command::ToggleDialog(_) => return Response::Pass,
+            _ if command.concerns_run() => return Response::GiveWay,
+            _ => return Response::Pass,
+        }
+        Response::Done
+    }
+
+    fn shortcut(&self, verb: Verb) -> Option<Command> {
+        match verb {
+            Verb::NextCue | Verb::Step | Verb::Play => Some(Command::Step),
+            Verb::PreviousCue | Verb::StepBack | Verb::Undo => Some(Command::StepBack),
+            _ => None,
+        }
+    }
+
+    fn on_answer(&mut self, answer: &Answer, common: &mut Common) -> Response {
+        match answer {
+            Answer::Fetched(url, text) if self.reading.is_none() && *url == self.url(common) => {
+                let has_begun = self.begin(text.clone(), common);
+                // The story has had its entry since it began to load.
+                common.stay_in_history_entry();
+                if has_begun { Response::Done } else { Response::Close }
+            }
+            _ => Response::Pass,
+        }
+    }
+
+    /// Lets the story notice what has happened to the run.
+    fn before_frame(&mut self, common: &mut Common) {
+        let is_held = common.ui.picture.needs_pause() || common.should_resume;
+        if let Some(reading) = &mut self.reading {
+            common.with_story_limits(&mut |common, limits| {
+                reading.follow(&mut common.player, is_held, limits);
+            });
+        }
+    }
+
+    fn survives(&mut self, _: &RunChange, _: &mut Common) -> bool {
+        false
+    }
+
+    // The previous mode returns if the story cannot be loaded.
+    fn suspends_others(&self) -> bool {
+        true
+    }
+
+    /// Lets the story's run go on, unless another has taken its place.
+    fn leave(&mut self, common: &mut Common) {
+        if self.reading.is_some() && common.player.run_id() == common.frame.run_id {
+            common.player.set_auto_speed();
+            common.player.set_playing(!common.device.prefers_reduced_motion);
+            common.next_focus = Some("stage");
+        }
+    }
+
+    fn hand_over(&self) -> String {
+        let state = HandedOver {
+            address: self.address.to_string(),
+            text: self.text.clone(),
+            bookmark: self.reading.as_ref().map(Reading::bookmark),
+        };
+        serde_json::to_string(&state).unwrap_or_default()
     }
 }
 
-fn footer(scene: &Scene, reading: &Reading, notice: Option<String>) -> Html {
-    let hint = if reading.is_asking() {
-        Text::StoryHintAsk
-    } else if scene.ui.shows_picture(&scene.frame) {
-        Text::StoryHintRun
-    } else {
-        Text::StoryHint
-    };
-    let has_notice = notice.is_some();
-    let contents = match notice {
-        Some(notice) => notice.into(),
-        None => other_protocols(scene, reading).unwrap_or_else(|| scene.translate(hint).into()),
-    };
-    let (position, count) = (reading.position(), reading.story.steps.len());
-    let label = if is_opening(scene, reading) { Text::StorySkip } else { Text::StoryLeave };
-
-    html! {
-        <div class="story-foot">
-            <p data-testid="story-hint" data-notice={has_notice.then_some("")}>{ contents }</p>
-            <span data-testid="story-position">
-                <i ~style={format!("--steps:{count};--step:{position}")}></i>
-                { scene.translate_with(Text::StoryPosition, &[&position.to_string(), &count.to_string()]) }
-            </span>
-            <button data-testid="story-leave" onclick={scene.command_callback(exit(scene, reading))}>{ scene.translate(label) }</button>
-        </div>
-    }
-}
-
-/// Renders links to the stories of the other protocols, at the end of the story about one.
-fn other_protocols(scene: &Scene, reading: &Reading) -> Option<Html> {
-    let is_current = |key: &str| key == &*reading.address;
-    let is_about_protocol = PROTOCOL_STORIES.iter().any(|(key, _)| is_current(key));
-    if !is_about_protocol || !reading.is_at_end() || scene.ui.embed.is_some() {
-        return None;
+impl StoryState {
+    /// Returns the URL of the file of a built-in story.
+    fn url(&self, common: &Common) -> String {
+        format!("{}stories/{}.yaml", common.address.site_root, self.address)
     }
 
-    let mut pieces = vec![scene.translate(Text::StoryOthers).into()];
-    for (key, name) in PROTOCOL_STORIES.into_iter().filter(|(key, _)| !is_current(key)) {
-        pieces.push(html! { <a href={format!("#story={key}")}>{ name }</a> });
+    fn is_stranded(&self) -> bool {
+        self.reading.as_ref().is_some_and(|reading| reading.progress() == Progress::Stranded)
     }
-    Some(pieces.into_iter().collect::<Html>())
+
+    /// Opens the story in `text`, or shows why it cannot be opened. Returns whether it has opened.
+    fn begin(&mut self, text: Result<String, String>, common: &mut Common) -> bool {
+        let opened = read(&text, &self.address, common)
+            .and_then(|(reading, player)| common.replace_run(player.into()).map(|()| reading));
+        let detail = match opened {
+            Ok(reading) => {
+                common.clear_page_for_story();
+                self.text = text.unwrap_or_default();
+                self.reading = Some(reading);
+                self.skip_to(self.first_step, common);
+                if common.ui.embed.is_none() {
+                    common.next_focus = Some("stage");
+                }
+                return true;
+            }
+            Err(detail) => detail,
+        };
+
+        // Programs read the errors that go to the host page, so those are in English.
+        if common.ui.embed.is_some()
+            && let Err(message) = with_language(Lang::En, || read(&text, &self.address, common))
+        {
+            common.post_event(vec![("event", "error".into()), ("message", message)]);
+        }
+        common.player.set_playing(false);
+        common.show_error(Text::StoryFailed, detail);
+        false
+    }
+
+    fn move_by_step(&mut self, direction: Direction, common: &mut Common) {
+        common.close_card();
+        let ui = common.ui_mut();
+        ui.picture.target = None;
+        if let Some(presentation) = &mut ui.presentation {
+            presentation.blank = false;
+        }
+        let Some(reading) = &mut self.reading else { return };
+        common.with_story_limits(&mut |common, limits| match direction {
+            Direction::Forward => reading.next(&mut common.player, limits),
+            Direction::Back => reading.back(&mut common.player),
+        });
+    }
+
+    fn skip_to(&mut self, number: usize, common: &mut Common) {
+        if let Some(reading) = &mut self.reading {
+            common.with_story_limits(&mut |common, limits| {
+                reading.skip_to(number, &mut common.player, limits);
+            });
+        }
+    }
 }

@@ -16,7 +16,6 @@ use std::rc::Rc;
 use switchyard_api::cluster::{is_dump, is_manifest_name};
 use switchyard_api::import::UnsupportedFormat;
 use switchyard_api::order::Sort as _;
-use switchyard_api::program;
 use switchyard_browser::workbook;
 use switchyard_database::DatabaseContents;
 use switchyard_database::sqlite::{is_database, is_wal};
@@ -45,12 +44,12 @@ pub fn take_picked_files(event: &Event) -> Vec<File> {
 pub fn open_dropped(event: &DragEvent, emit: Callback<Command>) {
     let Some(data) = event.data_transfer() else { return };
     let files = file_vec(data.files());
-    let Some(entries) = folder::entries_if_folder_dropped(&data) else { return open(files, emit) };
+    let Some(entries) = folder::entries_if_folder_dropped(&data) else {
+        return emit.emit(Command::OpenFiles(files));
+    };
     let name = files.first().map(File::name).unwrap_or_default();
     spawn_local(async move {
         match folder::manifest_files(entries).await {
-            // The playground finds the cluster among the files.
-            Some(files) if program::is_small() => open(files, emit),
             Some(files) => emit.emit(as_cluster(files)),
             None => emit.emit(too_many(name)),
         }
@@ -59,11 +58,6 @@ pub fn open_dropped(event: &DragEvent, emit: Callback<Command>) {
 
 /// Opens files as a database or a cluster, or the first of them as a run.
 pub fn open(files: Vec<File>, emit: Callback<Command>) {
-    // The small program passes the files on to the playground, which comes here again.
-    if program::is_small() {
-        return emit.emit(Command::OpenFiles(files));
-    }
-
     spawn_local(async move {
         let mut first_head = None;
         for (index, file) in files.iter().enumerate().take(FILES_MAX) {
@@ -136,7 +130,7 @@ fn as_cluster(mut files: Vec<File>) -> Command {
         return too_many(files[0].name());
     }
     files.order_by_key(File::name);
-    Command::Cluster(Some(ClusterDump::new(DumpSource::Files(files))))
+    Command::Cluster(ClusterDump::new(DumpSource::Files(files)))
 }
 
 fn too_many(name: String) -> Command {

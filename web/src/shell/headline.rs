@@ -4,15 +4,12 @@
 //! Both are derived from the current frame (a snapshot of the run) alone, so they also work for
 //! shared links, lessons and the user's own runs.
 
-use crate::boards::resilience;
-use crate::stage::system;
 use crate::state::action::input_command;
 use crate::state::{Command, Scene};
 use crate::widgets::headline::{
     action_buttons, headline_bar, race_suggestion, scenario_headline_text,
 };
 use switchyard_api::ids::Seq;
-use switchyard_api::program;
 use switchyard_api::scenario::Input;
 use switchyard_api::trace::Violation;
 use switchyard_api::view::{Health, WorkerView};
@@ -34,16 +31,8 @@ struct Headline {
 
 /// Renders the headline and its button from `scene`, the page's shared render state.
 pub fn headline(scene: &Scene) -> Html {
-    if scene.ui.shows_system(&scene.frame) && scene.frame.view.broken.is_none() {
-        return system::headline_bar(scene);
-    }
-    // `control` lists the control nodes, and `broken` is the first safety violation.
-    if !program::is_small()
-        && scene.frame.view.metrics.resilience.is_some()
-        && scene.frame.view.control.is_empty()
-        && scene.frame.view.broken.is_none()
-    {
-        return resilience::headline(scene);
+    if let Some(headline) = scene.extras.headline(scene) {
+        return headline;
     }
     let Headline { message, suggested_action: offer } = Headline::from_scene(scene);
     headline_bar(scene, message, offer)

@@ -4,7 +4,7 @@
 //! and arrow keys move a focused slider.
 
 use super::host_messages;
-use crate::browser;
+use crate::browser::{self, key_name};
 use gloo_events::{EventListener, EventListenerOptions, EventListenerPhase};
 use switchyard_view::actions::{ACTIONS, Action, find_action};
 use wasm_bindgen::JsCast;
@@ -40,6 +40,13 @@ pub fn action_for(event: &KeyboardEvent) -> Option<&'static Action> {
     ACTIONS.iter().find(|action| action.shortcuts.contains(&name.as_str()))
 }
 
+/// Returns whether the keyboard shortcut for `action` is enabled. The run's shortcuts are disabled
+/// while the cluster view or a student's Raft hides it.
+pub fn allows_shortcut(action: &Action) -> bool {
+    !(browser::element_exists("cluster") || browser::element_exists("own-raft"))
+        || ["help", "palette", "language", "share", "back"].contains(&action.key)
+}
+
 /// Forwards slide navigation keys to the embedding page before any control receives them. Arrow
 /// keys are not forwarded if the focused control uses them.
 pub fn forward_slide_keys(document: &Document) -> EventListener {
@@ -67,15 +74,6 @@ fn remote_control_action(name: &str) -> Option<&'static str> {
         "." | "b" if browser::is_presenting() => Some("blank"),
         _ => None,
     }
-}
-
-/// Returns the key's name as written in `ACTIONS`. `Shift+` is added only for keys that are not
-/// characters.
-pub fn key_name(key: &str, shift: bool) -> String {
-    if key.chars().count() == 1 {
-        return key.to_ascii_lowercase();
-    }
-    if shift { format!("Shift+{key}") } else { key.to_owned() }
 }
 
 /// Returns whether the focus is inside a dialog, in which case shortcuts must not affect the page

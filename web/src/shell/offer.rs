@@ -1,9 +1,8 @@
 //! An offer: a notice with one action. It neither blocks the page nor moves any part of it.
 
 use crate::state::offer::{Offer, SaveCommand, Takeover};
-use crate::state::{Command, Mode, Scene};
+use crate::state::{Command, Scene};
 use crate::widgets::icons::icon;
-use switchyard_api::program;
 use switchyard_api::scenario::Intervention;
 use switchyard_view::text::Text;
 use switchyard_view::wording::headline::describe_pending_faults;
@@ -13,7 +12,6 @@ use yew::{Html, html};
 /// offer.
 pub fn offer_bar(scene: &Scene) -> Html {
     match &scene.ui.offer {
-        Some(Offer::Continue(_)) if program::is_small() => Html::default(),
         Some(offer) => save_offer(scene, offer),
         None => takeover_offer(scene).unwrap_or_default(),
     }
@@ -48,7 +46,7 @@ fn save_offer(scene: &Scene, offer: &Offer) -> Html {
 fn takeover_offer(scene: &Scene) -> Option<Html> {
     let Scene { ui, frame, .. } = scene;
     let is_free_play =
-        matches!(ui.mode, Mode::Run) && ui.exercise.is_none() && ui.overlay(frame).is_none();
+        ui.mode.is_plain_run() && ui.exercise.is_none() && ui.overlay(frame).is_none();
     if ui.takeover != Takeover::Offered || !is_free_play || frame.last_input().is_none() {
         return None;
     }

@@ -3,7 +3,7 @@
 use super::files;
 use crate::browser;
 use crate::dialogs::menu;
-use crate::state::{Command, Dialog, Mode, Scene};
+use crate::state::{Command, Dialog, Scene};
 use crate::widgets::icons::icon;
 use switchyard_browser::header_html;
 use switchyard_navigation::{Place, header};
@@ -15,16 +15,10 @@ use yew::{Event, Html, html};
 /// stage (the animated picture of the run).
 pub fn top_bar(scene: &Scene) -> Html {
     let lang = scene.ui.lang;
-    let current = if scene.ui.mode.builder().is_some() {
-        Place::Build
-    } else if scene.ui.mode.brief().is_some() {
-        Place::Learn
-    } else {
-        Place::Play
-    };
+    let current = scene.ui.mode.place.unwrap_or(Place::Play);
     let mut navigation = header::playground_navigation("../", lang, current);
     // "Play" leads to the opening, so there it would lead nowhere.
-    if scene.ui.builtin_index == Some(opening_index()) && matches!(scene.ui.mode, Mode::Run) {
+    if scene.ui.builtin_index == Some(opening_index()) && scene.ui.mode.is_plain_run() {
         navigation.unlink_current();
     }
 
@@ -50,13 +44,9 @@ pub fn top_bar(scene: &Scene) -> Html {
 }
 
 fn chooser_button(scene: &Scene) -> Html {
-    let title = match scene.ui.mode.jobs() {
-        Some(_) => scene.translate(Text::JobsTitle).to_owned(),
-        None => title(scene),
-    };
     html! {
         <button class="plain chooser" data-testid="scenario" aria-haspopup="dialog" onclick={scene.command_callback(Command::ToggleDialog(Dialog::Scenarios))}>
-            { icon("scenarios") }<span><span class="word">{ scene.translate(Text::ChooserLabel) }</span><b>{ title }</b></span>{ icon("down") }
+            { icon("scenarios") }<span><span class="word">{ scene.translate(Text::ChooserLabel) }</span><b>{ title(scene) }</b></span>{ icon("down") }
         </button>
     }
 }
@@ -67,8 +57,8 @@ pub fn title(scene: &Scene) -> String {
 }
 
 fn file_input(scene: &Scene) -> Html {
-    let emit = scene.emit.clone();
-    let onchange = move |event: Event| files::open(files::take_picked_files(&event), emit.clone());
+    let onchange =
+        scene.emit.reform(|event: Event| Command::OpenFiles(files::take_picked_files(&event)));
     // The menu clicks this hidden input, because browsers open the file picker only on a click.
     html! {
         <input type="file" id="open-file" hidden=true multiple=true accept=".yaml,.yml,.rhai,.json,.gz,.swf,.csv,.tsv,.xlsx,.jtl,.dot,.gv,.txt,.edn,.log,.switchyard,.db,.db-wal" data-testid="open"

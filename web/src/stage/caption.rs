@@ -5,13 +5,10 @@
 //! appear in the event list. The numbers in a sentence keep up with the picture.
 
 use crate::browser;
-use crate::state::story::StoryRequest;
 use crate::state::{Command, Scene};
 use crate::widgets::headline::scenario_headline_text;
 use crate::widgets::icons::icon;
-use crate::widgets::next_suggestion::next_suggestion_button;
 use crate::widgets::script::editor_button;
-use switchyard_api::program;
 use switchyard_api::subject::PictureKind;
 use switchyard_view::frame::SystemRun;
 use switchyard_view::pictures::{Picture, run_summary};
@@ -36,9 +33,13 @@ pub struct Caption {
 fn caption(scene: &Scene) -> StageCaption {
     let Scene { frame, ui, .. } = scene;
     let caption = (Picture::of_kind(ui.picture_kind(frame)).caption)(frame, ui.lang);
-    if !ui.shows_system(frame) {
-        caption
-    } else if let Some(comparison) = compared_systems(scene) {
+    scene.extras.caption(scene, caption)
+}
+
+/// Returns the caption of a system of tiers, given that of its picture.
+pub fn of_system(scene: &Scene, caption: StageCaption) -> StageCaption {
+    let Scene { frame, ui, .. } = scene;
+    if let Some(comparison) = compared_systems(scene) {
         comparison
     } else if ui.builtin_index.is_some() && !frame.view.over && caption.detail.is_empty() {
         // The headline of a system names a cause, so the scenario is introduced in the caption.
@@ -91,12 +92,12 @@ fn has_status_line(scene: &Scene) -> bool {
 
 /// Renders a picture's buttons: one opens the policy editor, and one toggles between the picture
 /// and the whole cluster.
-fn picture_buttons(scene: &Scene) -> Html {
+pub fn picture_buttons(scene: &Scene) -> Html {
     let is_shown = scene.ui.shows_picture(&scene.frame);
     let (label, icon_name) =
         if is_shown { (Text::ShowCluster, "protocols") } else { (Text::Picture, "export") };
     // The kind of policy whose decisions the picture shows, unless the editor is already open.
-    let policy_role = if scene.ui.mode.editor().is_none() {
+    let policy_role = if scene.ui.mode.edited_role.is_none() {
         role_for_picture(scene.frame.picture_kind)
     } else {
         None
@@ -116,10 +117,10 @@ fn picture_buttons(scene: &Scene) -> Html {
 fn story_button(scene: &Scene) -> Option<Html> {
     let ui = &scene.ui;
     let key = ui.story_key(&scene.frame).filter(|key| *key != OPENING_STORY)?;
-    if ui.embed.is_some() || ui.exercise.is_some() || ui.mode.editor().is_some() {
+    if ui.embed.is_some() || ui.exercise.is_some() || ui.mode.edited_role.is_some() {
         return None;
     }
-    let onclick = scene.command_callback(Command::Story(StoryRequest::Open(key)));
+    let onclick = scene.command_callback(Command::OpenStory(key));
     Some(
         html! { <button class="plain main tell" data-testid="open-story" {onclick}>{ scene.translate(Text::StoryAction) }</button> },
     )
@@ -180,7 +181,7 @@ impl Component for Caption {
     fn view(&self, cx: &Context<Self>) -> Html {
         let scene = cx.props();
         let StageCaption { text, detail } = &self.caption;
-        if scene.ui.presentation.is_some() || scene.ui.story.is_some() {
+        if scene.ui.presentation.is_some() || scene.ui.mode.story.is_some() {
             return html! { <><p data-testid="said">{ text }</p><p data-testid="said-more">{ detail }</p></> };
         }
         let shows_details = scene.ui.shows_details();
@@ -189,12 +190,12 @@ impl Component for Caption {
             <div class="caption">
                 <p data-testid="narration"><strong>{ text }</strong>if !detail.is_empty() { { " " }<span>{ detail }</span> }</p>
                 { story_button(scene) }
-                if scene.ui.has_picture(&scene.frame) { { picture_buttons(scene) } }
-                if scene.ui.embed.is_none() && scene.ui.exercise.is_none() && scene.ui.mode.editor().is_none() {
+                { scene.extras.picture_buttons(scene) }
+                if scene.ui.embed.is_none() && scene.ui.exercise.is_none() && scene.ui.mode.edited_role.is_none() {
                     <button class="plain boxed" data-testid="closer" aria-pressed={shows_details.to_string()} onclick={scene.command_callback(Command::ShowDetails(!shows_details))}>
                         { scene.translate(label) }{ icon(if shows_details { "down" } else { "up" }) }
                     </button>
-                    if !program::is_small() && scene.frame.at_end() { { next_suggestion_button(scene) } }
+                    { scene.extras.next_suggestion(scene) }
                 }
             </div>
         }

@@ -6,7 +6,6 @@ use crate::state::{Command, Scene, filter_callback};
 use switchyard_api::balance::Balance;
 use switchyard_api::place::Place;
 use switchyard_api::policy::Policy;
-use switchyard_api::program;
 use switchyard_api::queue::Queue;
 use switchyard_api::scenario::{Input, Submit};
 use switchyard_api::trace::{EventKind, PolicyFamily};
@@ -30,10 +29,15 @@ pub fn offers_policies(scene: &Scene) -> bool {
 pub(super) fn controls(scene: &Scene) -> Html {
     html! {
         <>
-            { for families(&scene.frame).into_iter().filter_map(|family| selector(scene, family)) }
+            { scene.extras.policy_selectors(scene) }
             { burst_button(scene) }
         </>
     }
+}
+
+/// Renders the lists of the policies that the user may change.
+pub fn policy_selectors(scene: &Scene) -> Html {
+    families(&scene.frame).into_iter().filter_map(|family| selector(scene, family)).collect()
 }
 
 /// Returns the family of the policy that chooses a worker, and that of the queues.
@@ -55,8 +59,7 @@ fn offers(scene: &Scene, family: PolicyFamily) -> bool {
 }
 
 fn selector(scene: &Scene, family: PolicyFamily) -> Option<Html> {
-    // The small program has few policies, so it opens the playground for this card.
-    if program::is_small() || !offers(scene, family) {
+    if !offers(scene, family) {
         return None;
     }
     let view = &scene.frame.view;

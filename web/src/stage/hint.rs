@@ -16,8 +16,8 @@ pub(super) fn applies(frame: &Frame, ui: &Ui) -> bool {
     matches!(ui.picture_kind(frame), PictureKind::Cluster | PictureKind::Logs)
         && frame.view.control.len() > 1
         && ui.presentation.is_none()
-        && ui.mode.game().is_none()
-        && ui.story.is_none()
+        && ui.mode.turns.is_none()
+        && ui.mode.story.is_none()
         && picture_offers(frame, ui, "partition")
 }
 

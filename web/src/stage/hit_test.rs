@@ -78,7 +78,7 @@ pub(super) fn pointed_part(
 
     // A level waits with messages on its wires. If no move concerns them, they leave the wire free.
     let offers = |kind| picture_offers(&scene.frame, &scene.ui, kind);
-    if scene.ui.mode.game().is_some()
+    if scene.ui.mode.turns.is_some()
         && matches!(exact, None | Some(ClickAction::Message(_)))
         && offers("partition")
         && !(offers("drop") || offers("delay"))

@@ -6,15 +6,13 @@ use super::focus::restore_focus;
 use super::hint;
 use super::hit_test::{bounds, part_of};
 use crate::browser::{self, ResizeWatcher};
-use crate::state::Ui;
 use crate::state::action::part_command;
-use crate::state::knob::KnobComparison;
+use crate::state::{Scene, Ui};
 use crate::widgets::reconcile::{RenderedElement, reconcile_children};
-use switchyard_api::program;
 use switchyard_api::subject::PictureKind;
 use switchyard_diagram::svg::{Area, Colour, SvgBuilder, svg_number};
 use switchyard_view::frame::{Frame, StageSide};
-use switchyard_view::pictures::{Canvas, ClickAction, Interaction, Picture, draw_raced};
+use switchyard_view::pictures::{Canvas, ClickAction, Interaction, Picture};
 use wasm_bindgen::JsCast;
 use web_sys::{Document, Element, HtmlElement};
 use yew::Callback;
@@ -53,8 +51,9 @@ impl PicturePainter {
         !self.drawings.is_empty()
     }
 
-    /// Draws `frame` and the frames that it is compared with, each if its container is on the page.
-    pub fn paint(&mut self, document: &Document, frame: &Frame, ui: &Ui, knob: &KnobComparison) {
+    /// Draws the frame of `scene` and the frames that it is compared with, each if its container is on the page.
+    pub fn paint(&mut self, document: &Document, scene: &Scene) {
+        let Scene { frame, ui, .. } = scene;
         let mut previous = std::mem::take(&mut self.drawings);
         let compared = frame.compared.as_ref().map(|compared| &compared.frame);
         let lanes = frame.lane_frames();
@@ -71,7 +70,7 @@ impl PicturePainter {
                 StageSide::Raced(index) => lanes.get(usize::from(index == 0)),
                 _ => None,
             };
-            drawing.paint(document, frame, rival, ui, knob);
+            drawing.paint(document, frame, rival, scene);
             self.drawings.push(drawing);
         }
         let last_marked = ui.picture.marked.iter().last().map(ClickAction::Replica);
@@ -108,14 +107,8 @@ impl Drawing {
         }
     }
 
-    fn paint(
-        &mut self,
-        document: &Document,
-        frame: &Frame,
-        rival: Option<&Frame>,
-        ui: &Ui,
-        knob: &KnobComparison,
-    ) {
+    fn paint(&mut self, document: &Document, frame: &Frame, rival: Option<&Frame>, scene: &Scene) {
+        let Scene { ui, knob_comparison: knob, extras, .. } = scene;
         let (picture, mut canvas) = self.picture_and_canvas(frame, ui);
         canvas.interaction = interaction(frame, ui);
         canvas.other_run = rival;
@@ -125,10 +118,7 @@ impl Drawing {
                 canvas.interaction.selected = None;
             }
         }
-        let comparison = if program::is_small()
-            || ui.picture_kind(frame) == PictureKind::Cluster
-            || rival.is_some()
-        {
+        let comparison = if ui.picture_kind(frame) == PictureKind::Cluster || rival.is_some() {
             None
         } else {
             knob.comparison.as_deref()
@@ -137,12 +127,13 @@ impl Drawing {
         // Colours are written as CSS variables, so that they follow the theme.
         let mut svg = SvgBuilder::with_palette(Colour::variable);
         let height = canvas.area.height.max(match comparison {
-            _ if !program::is_small() && rival.is_some() => {
-                let excess = draw_raced(&mut svg, picture, &canvas) - canvas.area.height;
+            _ if rival.is_some() => {
+                let excess =
+                    extras.draw_two_runs(&mut svg, picture, &canvas, None) - canvas.area.height;
                 self.make_space_below(excess.max(0.0).ceil());
                 canvas.area.height
             }
-            Some(comparison) => comparison.draw(&mut svg, picture, &canvas),
+            Some(_) => extras.draw_two_runs(&mut svg, picture, &canvas, comparison),
             None => (picture.draw)(&mut svg, &canvas),
         });
         let view_box = format!("0 0 {} {}", svg_number(canvas.area.width), svg_number(height));
@@ -168,7 +159,8 @@ impl Drawing {
         if !frame.playing || browser::now_ms() - self.described_ms > DESCRIPTION_INTERVAL_MS {
             self.described_ms = browser::now_ms();
             let mut sentences = (picture.describe)(frame, ui.lang);
-            sentences.extend(comparison.and_then(|it| it.describe(picture, &canvas)));
+            sentences
+                .extend(comparison.and_then(|it| extras.describe_comparison(it, picture, &canvas)));
             let text = ui.lang.join_sentences(sentences);
             if let Some(description) =
                 document.get_element_by_id(&frame.side.element_id("description"))
@@ -232,7 +224,7 @@ fn interaction(frame: &Frame, ui: &Ui) -> Interaction {
     }
     let state = ui.picture;
     Interaction {
-        selected: ui.selected_part().or_else(|| ui.story.as_ref()?.pointed()),
+        selected: ui.selected_part().or_else(|| ui.mode.story.as_ref()?.pointed),
         hovered: state.target,
         marked: state.marked,
         shows_hint: !state.is_used && hint::applies(frame, ui),

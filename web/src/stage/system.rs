@@ -9,7 +9,6 @@ use super::accessibility::TabStops;
 use super::hit_test::{event_part, part_of};
 use super::roving_focus;
 use crate::browser;
-use crate::state::builder::BuildRequest;
 use crate::state::{Command, Scene, SelectedItem, filter_callback};
 use crate::widgets::drawing::scrolling_drawing;
 use crate::widgets::headline::{button, headline_row};
@@ -43,7 +42,7 @@ pub fn diagram(
 
 /// Renders the playground's row above the stage: the headline, a way to the builder, and the knob.
 pub fn headline_bar(scene: &Scene) -> Html {
-    let open = Command::Build(BuildRequest::Open(None));
+    let open = Command::OpenBuilder(None);
     let action = (scene.translate(Text::BuildAction).to_owned(), Some(open));
     let action = if scene.ui.embed.is_none() { button(scene, action) } else { Html::default() };
     headline_row(scene, headline_with(scene, inspect(scene).as_ref()), action)
@@ -53,7 +52,7 @@ pub fn headline_bar(scene: &Scene) -> Html {
 pub fn picture(scene: &Scene) -> Html {
     let ui = &scene.ui;
     let is_whole = ui.embed.is_none_or(|embed| !embed.main_only);
-    let is_plain_run = ui.exercise.is_none() && ui.mode.editor().is_none();
+    let is_plain_run = ui.exercise.is_none() && ui.mode.edited_role.is_none();
     let own_header = ui.embed.filter(|embed| is_whole && is_plain_run && !embed.headline);
     let previous = scene.knob_comparison.comparison.as_ref().map_or("", |it| it.names[1].as_str());
     let chart = match ui.embed {

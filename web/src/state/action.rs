@@ -12,16 +12,13 @@ mod service;
 pub use node::{input_command, needs_optional_part};
 pub use picture::{part_command, partition_input, picture_offers};
 
-use super::builder::BuildRequest;
 use super::cluster::{ClusterDump, DumpSource};
 use super::command::Command;
 use super::direction::Direction;
-use super::jobs::JobsRequest;
 use super::offer::SaveCommand;
 use super::present::PresentRequest;
-use super::script::ScriptRequest;
+use super::recorder::RecorderRequest;
 use super::selection::SelectedItem;
-use super::story::StoryRequest;
 use super::ui::{Dialog, Ui};
 use history::{compare, jump, redo, undo};
 use node::{
@@ -78,7 +75,7 @@ impl<'a> ActionContext<'a> {
             jump_target: ui.jump_target,
             embedded: ui.embed.is_some(),
             has_exercise: ui.exercise.is_some(),
-            has_level_begun: ui.mode.game().map(|state| state.game.has_begun()),
+            has_level_begun: ui.mode.turns.map(|turns| turns.has_begun),
             is_presenting: ui.presentation.is_some(),
             story_key: ui.story_key(frame),
         }
@@ -191,7 +188,7 @@ fn command_for(context: &ActionContext, verb: Verb) -> Result<Command, String> {
         }
         Verb::Build if context.has_exercise => unavailable(context, Text::BuildUnavailable),
         Verb::New => Ok(Command::ToggleDialog(Dialog::Templates)),
-        Verb::Build => Ok(Command::Build(BuildRequest::Open(None))),
+        Verb::Build => Ok(Command::OpenBuilder(None)),
         Verb::Jobs => jobs(context),
         Verb::Write => write_script(context),
         Verb::OwnRaft => own_raft(context),
@@ -202,10 +199,10 @@ fn command_for(context: &ActionContext, verb: Verb) -> Result<Command, String> {
         ),
         Verb::Story => context.story_key.map_or_else(
             || unavailable(context, Text::StoryNone),
-            |key| Ok(Command::Story(StoryRequest::Open(key))),
+            |key| Ok(Command::OpenStory(key)),
         ),
         Verb::Record if context.embedded => unavailable(context, Text::AlreadyEmbedded),
-        Verb::Record => Ok(Command::Story(StoryRequest::Record)),
+        Verb::Record => Ok(Command::Record(RecorderRequest::Open)),
         Verb::Present => present(context),
         Verb::PresentToggleTheme => when_presenting(context, PresentRequest::ToggleDark),
         Verb::Blank => when_presenting(context, PresentRequest::Blank),
@@ -233,9 +230,7 @@ fn write_script(context: &ActionContext) -> Result<Command, String> {
     }
     let policy_role = scripted_role(context.frame.session().model())
         .or(role_for_picture(context.frame.picture_kind));
-    Ok(Command::Script(
-        policy_role.map_or(ScriptRequest::OpenSample(Role::Queue), ScriptRequest::Open),
-    ))
+    Ok(policy_role.map_or(Command::OpenSampleScript(Role::Queue), Command::OpenScript))
 }
 
 fn unavailable(context: &ActionContext, text: Text) -> Result<Command, String> {
@@ -336,7 +331,7 @@ fn jobs(context: &ActionContext) -> Result<Command, String> {
     if context.embedded {
         unavailable(context, Text::AlreadyEmbedded)
     } else {
-        Ok(Command::Jobs(JobsRequest::Open))
+        Ok(Command::OpenJobs)
     }
 }
 
@@ -354,7 +349,7 @@ fn cluster(context: &ActionContext) -> Result<Command, String> {
     if context.embedded {
         unavailable(context, Text::AlreadyEmbedded)
     } else {
-        Ok(Command::Cluster(Some(ClusterDump::new(DumpSource::Example))))
+        Ok(Command::Cluster(ClusterDump::new(DumpSource::Example)))
     }
 }
 

@@ -1,26 +1,26 @@
 //! Commands: every request that a component can send to the root.
 
-use super::brief::BriefRequest;
-use super::builder::BuildRequest;
 use super::cluster::ClusterDump;
 use super::column_mapping;
 use super::database;
 use super::direction::Direction;
-use super::game::GameRequest;
-use super::jobs::JobsRequest;
+use super::draft::{DraftEdit, DraftId};
 use super::layout::Layout;
+use super::mode::ModeRequest;
 use super::offer::SaveCommand;
 use super::picture::PictureRequest;
 use super::present::PresentRequest;
 use super::race::{LaneRequest, RaceTab, SweepRequest};
-use super::script::ScriptRequest;
+use super::recorder::RecorderRequest;
 use super::selection::SelectedItem;
-use super::story::StoryRequest;
 use super::ui::{Dialog, Pane};
+use std::any::Any;
+use std::rc::Rc;
 use switchyard_api::clock::Time;
 use switchyard_api::ids::Seq;
 use switchyard_api::predicate::EventCategory;
 use switchyard_api::scenario::{Input, RunConfig};
+use switchyard_api::script::Role;
 use switchyard_api::session::BranchId;
 use switchyard_view::own_raft::RaftAddress;
 use switchyard_view::panel::Tab;
@@ -133,8 +133,6 @@ pub enum Command {
     Reset,
     /// Restarts the exercise for the student with the given ID.
     SetStudent(String),
-    /// Reports whether the link was copied to the clipboard.
-    LinkCopied(bool),
     /// Switches to the next language.
     SwitchLanguage,
     /// Changes the colour theme.
@@ -145,8 +143,6 @@ pub enum Command {
     DismissBanner,
     /// Shows a toast message for a short while.
     ShowToast(&'static str),
-    /// Hides the toast message.
-    HideNote,
     /// Reports whether a file is being dragged over the page.
     DragFile(bool),
     /// Puts the cursor into the event filter.
@@ -165,22 +161,32 @@ pub enum Command {
     Sweep(SweepRequest),
     /// Presents the run to a classroom.
     Present(PresentRequest),
-    /// Opens, follows or records a story.
-    Story(StoryRequest),
-    /// Shows or changes the table of jobs.
-    Jobs(JobsRequest),
-    /// Opens the script editor, or changes the script.
-    Script(ScriptRequest),
-    /// Opens the visual system builder, or changes the system in it.
-    Build(BuildRequest),
-    /// Changes or checks the design of the open brief.
-    Brief(BriefRequest),
-    /// Opens a level of the game, or operates its controls.
-    Game(GameRequest),
+    /// Opens the recorder of stories, or changes its story.
+    Record(RecorderRequest),
+    /// Opens the built-in story with this key.
+    OpenStory(&'static str),
+    /// Shows the table of jobs: with the jobs that run, or with an example.
+    OpenJobs,
+    /// Opens the script editor on this run, or on a sample scenario if the role has no effect in it.
+    OpenScript(Role),
+    /// Opens the script editor on the role's sample scenario.
+    OpenSampleScript(Role),
+    /// Opens the system builder on the template at the given index, or on the current run for `None`.
+    OpenBuilder(Option<usize>),
+    /// Opens the level of the game at the given index, or else the first unsolved one.
+    OpenLevel(Option<usize>),
     /// Shows "Write your own Raft" at this address.
     OwnRaft(RaftAddress),
-    /// Shows a Kubernetes cluster, or the run again.
-    Cluster(Option<ClusterDump>),
+    /// Shows a Kubernetes cluster.
+    Cluster(ClusterDump),
+    /// Passes a request of the open mode's view to that mode; see [`Command::to_mode`].
+    Mode(ModeRequest),
+    /// Closes the open mode, and keeps its run.
+    CloseMode,
+    /// Changes a draft.
+    Draft(DraftId, DraftEdit),
+    /// Dismisses the notice that the browser does not save the user's work.
+    DismissStorageNotice,
     /// Shows a database of runs and sweeps, or begins one of its runs.
     Database(database::Request),
     /// Saves a run or opens a saved one.
@@ -188,6 +194,42 @@ pub enum Command {
 }
 
 impl Command {
+    /// Returns the command that passes `request` to the open mode.
+    pub fn to_mode(request: impl Any) -> Self {
+        Self::Mode(ModeRequest(Rc::new(request)))
+    }
+
+    /// Returns whether the command is about the run, so that a mode which hides the run gives way to
+    /// it. A command that opens a file closes such a mode later, on success.
+    pub fn concerns_run(&self) -> bool {
+        !matches!(
+            self,
+            Self::CloseDialog
+                | Self::ToggleDialog(
+                    Dialog::Menu
+                        | Dialog::Scenarios
+                        | Dialog::Help
+                        | Dialog::Palette
+                        | Dialog::SavedRuns
+                )
+                | Self::Share
+                | Self::SwitchLanguage
+                | Self::SetTheme(_)
+                | Self::BrowseFiles
+                | Self::DragFile(_)
+                | Self::OpenFiles(_)
+                | Self::OpenFile(..)
+                | Self::OpenSheet(..)
+                | Self::Columns(_)
+                | Self::ReadFailed(..)
+                | Self::Saved(_)
+                | Self::ShowToast(_)
+                | Self::DismissBanner
+                | Self::DismissStorageNotice
+                | Self::CloseTopmost
+        )
+    }
+
     /// Returns whether the command would move time outside a turn, or show something that a level has no
     /// room for.
     pub fn is_unavailable_in_level(&self) -> bool {
@@ -211,9 +253,10 @@ impl Command {
                 | Self::FocusFilter
                 | Self::Race(_)
                 | Self::RaceExactPredictor
-                | Self::Script(_)
+                | Self::OpenScript(_)
+                | Self::OpenSampleScript(_)
                 | Self::Present(_)
-                | Self::Story(StoryRequest::Record)
+                | Self::Record(RecorderRequest::Open)
                 | Self::ToggleDialog(Dialog::Branches | Dialog::Breakpoints)
         )
     }

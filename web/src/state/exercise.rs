@@ -1,7 +1,7 @@
 //! The exercise that a run is for, and its grade so far.
 
-use super::draft::Draft;
-use crate::{browser, page_url};
+use super::draft::{Draft, DraftEdit, DraftId};
+use super::storage::Storage;
 use std::collections::BTreeMap;
 use std::rc::Rc;
 use switchyard_api::builtin::current_title;
@@ -9,7 +9,6 @@ use switchyard_api::clock::Time;
 use switchyard_api::exercise::{
     Assignment, Design, Exercise, Grade, RuleViolation, design_in_code,
 };
-use switchyard_api::program;
 use switchyard_api::scenario::{RunConfig, Scenario, Step, from_text};
 use switchyard_view::text::Lang;
 
@@ -79,38 +78,35 @@ impl ActiveExercise {
         }
     }
 
-    /// Parses an exercise from a key, a link or a file's text, for the student named in the page
-    /// URL.
+    /// Parses an exercise from a key, a link or a file's text, for `student`.
     ///
     /// # Errors
     /// Returns an error if `text` does not describe a valid exercise.
-    pub fn parse(text: &str) -> Result<Self, String> {
-        Assignment::parse(text).map(Self::for_student)
+    pub fn parse(text: &str, student: &str, storage: &Storage) -> Result<Self, String> {
+        Ok(Self::for_student(Assignment::parse(text)?, student, storage))
     }
 
-    /// Creates an attempt at `assignment` for the student named in the page URL. A brief continues
-    /// with the student's stored design, if it still allows that design.
-    pub fn for_student(assignment: Assignment) -> Self {
-        let mut attempt = Self::new(assignment.for_student(&page_url::student_id()));
+    /// Creates an attempt at `assignment` for `student`. A brief continues with the student's
+    /// stored design.
+    pub fn for_student(assignment: Assignment, student: &str, storage: &Storage) -> Self {
+        let mut attempt = Self::new(assignment.for_student(student));
         if attempt.assignment.brief().is_some() {
-            let stored = browser::load_stored(&attempt.storage_key(DESIGN_KIND))
-                .and_then(|text| Design::try_from(from_text::<serde_json::Value>(&text).ok()?).ok())
-                .filter(|design| attempt.design_config(design).is_some());
-            attempt.design = Some(stored.unwrap_or_default());
+            attempt.design = Some(attempt.stored_design(storage).unwrap_or_default());
         }
         attempt
     }
 
-    /// Returns the attempt of the student who has just typed an ID. A student without a design
+    /// Returns the attempt of the `student` who has just typed an ID. A student without a design
     /// keeps the one that was made without any ID.
     #[must_use]
-    pub fn for_next_student(&self) -> Self {
-        let mut attempt = Self::for_student((*self.assignment).clone());
+    pub fn for_next_student(&self, student: &str, storage: &mut Storage) -> Self {
+        let mut attempt = Self::for_student((*self.assignment).clone(), student, storage);
         if self.assignment.student().is_none()
             && let Some(design) = self.design()
             && attempt.design == Some(Design::default())
         {
             attempt.set_design(design.clone());
+            attempt.store_design(storage);
         }
         attempt
     }
@@ -127,10 +123,24 @@ impl ActiveExercise {
         self.design.as_ref()
     }
 
-    /// Makes `design` the student's design, and stores it so that it survives a reload.
+    /// Returns the design in the student's draft, if the brief still allows it.
+    pub fn stored_design(&self, storage: &Storage) -> Option<Design> {
+        let draft = Draft::read(storage, self.draft_id(DESIGN_KIND));
+        let design = Design::try_from(from_text::<serde_json::Value>(draft.text()?).ok()?).ok()?;
+        self.design_config(&design).map(|_| design)
+    }
+
+    /// Stores the student's design, so that it survives a reload.
+    pub fn store_design(&self, storage: &mut Storage) {
+        if let Some(design) = self.design.clone() {
+            let json = serde_json::Value::from(design).to_string();
+            Draft::read(storage, self.draft_id(DESIGN_KIND))
+                .apply(DraftEdit::Type(json.into()), storage);
+        }
+    }
+
+    /// Makes `design` the student's design.
     pub fn set_design(&mut self, design: Design) {
-        let json = serde_json::Value::from(design.clone()).to_string();
-        browser::store(&self.storage_key(DESIGN_KIND), &json);
         if let Some(earlier) = self.design.replace(design) {
             self.earlier_designs.insert(0, earlier);
             self.earlier_designs.truncate(EARLIER_DESIGNS_MAX);
@@ -161,33 +171,22 @@ impl ActiveExercise {
         Some(attempt)
     }
 
-    /// Returns the exercise that uses `config`, trying `current`, then the one in the page URL,
-    /// then the built-in ones.
-    pub fn from_config(config: &RunConfig, current: Option<&Self>) -> Option<Self> {
-        let scenario = &config.scenario;
-        // The title distinguishes an exercise from a scenario whose parameter was adjusted to give
-        // the same run.
-        let has_same_scenario = |exercise: &Self| {
-            current_title(&exercise.scenario().title) == current_title(&scenario.title)
-                && exercise.scenario().eq_ignoring_description(scenario)
-        };
-        let matches_config = |exercise: &Self| {
-            // The `additions` are the scenario keys added after the first release.
-            *exercise.assignment.additions() == config.additions && has_same_scenario(exercise)
-                || exercise.is_attempted_in(config)
-        };
-        let attempt_in_config = |exercise: &Self| match exercise.assignment.brief() {
-            Some(_) => exercise.with_design_of(config),
-            None => matches_config(exercise).then(|| exercise.clone()),
-        };
-        let from_url = || attempt_in_config(&Self::parse(&page_url::exercise_parameter()?).ok()?);
-        let builtin =
-            || Assignment::from_config(config).map(Self::for_student).filter(has_same_scenario);
-        if program::is_small() {
-            // Only a level that has just been opened can be meant.
-            return current.filter(|exercise| has_same_scenario(exercise)).cloned();
+    /// Returns the attempt at this exercise that runs `config`, if `config` belongs to it.
+    pub fn attempt_in(&self, config: &RunConfig) -> Option<Self> {
+        if self.assignment.brief().is_some() {
+            return self.with_design_of(config);
         }
-        current.and_then(attempt_in_config).or_else(from_url).or_else(builtin)
+        // The `additions` are the scenario keys added after the first release.
+        let is_own_run =
+            *self.assignment.additions() == config.additions && self.has_scenario(&config.scenario);
+        (is_own_run || self.is_attempted_in(config)).then(|| self.clone())
+    }
+
+    /// Returns whether `scenario` is that of the exercise. The title distinguishes an exercise from
+    /// a scenario whose parameter was adjusted to give the same run.
+    pub fn has_scenario(&self, scenario: &Scenario) -> bool {
+        current_title(&self.scenario().title) == current_title(&scenario.title)
+            && self.scenario().eq_ignoring_description(scenario)
     }
 
     /// Returns whether the configuration is this coding exercise's scenario, with any script and
@@ -210,50 +209,54 @@ impl ActiveExercise {
         self.inputs.len() < exercise.inputs_max && exercise.may.iter().any(|name| name == kind)
     }
 
-    /// Returns the storage key for the student's script.
-    pub fn draft_key(&self) -> String {
-        self.storage_key("script")
+    /// Returns the name of the student's edit of the script `base`.
+    pub fn script_draft_id(&self, base: &str) -> DraftId {
+        let student = self.assignment.student().unwrap_or_default();
+        DraftId::edit_of(&format!("script-{}", self.assignment.name()), student, base).personal()
+    }
+
+    /// Returns the name under which the student's work of this `kind` is stored.
+    pub fn draft_id(&self, kind: &str) -> DraftId {
+        let student = self.assignment.student().unwrap_or_default();
+        DraftId::new(&format!("{kind}-{}", self.assignment.name()), student).personal()
     }
 
     /// Records that this browser has seen `source` as the student's solution.
-    pub fn remember_solution(&self, source: &str) {
-        browser::store(&self.storage_key(SOLUTION_KIND), source);
+    pub fn remember_solution(&self, source: &str, storage: &mut Storage) {
+        storage.set(&self.draft_id(SOLUTION_KIND).key(""), source);
     }
 
     /// Continues from a solution from another computer: a script, or the completion code of a
     /// brief. Does nothing if this browser has already seen it, so that later edits survive.
-    pub fn adopt_solution(&mut self, solution: &str) {
-        if browser::load_stored(&self.storage_key(SOLUTION_KIND)).as_deref() == Some(solution) {
+    pub fn adopt_solution(&mut self, solution: &str, storage: &mut Storage) {
+        let seen = storage.get(&self.draft_id(SOLUTION_KIND).key(""));
+        if seen.is_some_and(|seen| **seen == *solution) {
             return;
         }
+
         if let Some(design) = self.design().and(design_in_code(solution)) {
             self.set_design(design);
-            self.remember_solution(solution);
-        } else if self.assignment.coding().is_some()
-            && Draft::save(&self.draft_key(), solution, solution)
-        {
-            self.remember_solution(solution);
+            self.store_design(storage);
+        } else if self.assignment.coding().is_some() {
+            Draft::read(storage, self.script_draft_id(solution))
+                .apply(DraftEdit::Replace(solution.into()), storage);
+        } else {
+            return;
         }
-    }
-
-    /// Returns the storage key for `kind`. The key includes the student ID, because students share
-    /// computers.
-    fn storage_key(&self, kind: &str) -> String {
-        let student = self.assignment.student().map(|id| format!("@{id}")).unwrap_or_default();
-        format!("{kind}-{}{student}", self.assignment.name())
+        self.remember_solution(solution, storage);
     }
 
     /// Returns the last completion code that this student earned in this browser.
-    pub fn stored_completion_code(&self) -> Option<String> {
-        browser::load_stored(&self.storage_key("code"))
+    pub fn stored_completion_code(&self, storage: &Storage) -> Option<String> {
+        storage.get(&self.draft_id("code").key("")).map(|code| code.to_string())
     }
 
     /// Stores a completion code so that it survives a reload, even in an embedded figure, whose URL
     /// does not encode the run.
-    pub fn store_code(&self, code: &str) {
-        browser::store(&self.storage_key("code"), code);
+    pub fn store_code(&self, code: &str, storage: &mut Storage) {
+        storage.set(&self.draft_id("code").key(""), code);
         if self.design().is_some() {
-            self.remember_solution(code);
+            self.remember_solution(code, storage);
         }
     }
 
@@ -315,9 +318,8 @@ impl ActiveExercise {
     }
 
     /// Stores a completion code for the lesson pages to read.
-    pub fn store_for_lessons(&self, code: &str) {
-        let stored =
-            browser::load_stored(STORAGE_KEY).and_then(|text| serde_json::from_str(&text).ok());
+    pub fn store_for_lessons(&self, code: &str, storage: &mut Storage) {
+        let stored = storage.get(STORAGE_KEY).and_then(|text| serde_json::from_str(text).ok());
         let mut stored: BTreeMap<String, serde_json::Value> = stored.unwrap_or_default();
         let lesson = if self.assignment.is_custom() {
             self.assignment.name()
@@ -325,7 +327,7 @@ impl ActiveExercise {
             self.assignment.exercise().key
         };
         stored.insert(format!("{lesson}-code"), code.into());
-        browser::store(STORAGE_KEY, &serde_json::to_string(&stored).unwrap_or_default());
+        storage.set(STORAGE_KEY, &serde_json::to_string(&stored).unwrap_or_default());
     }
 
     /// Returns the status of each goal in display order: conditions to reach, conditions to avoid,

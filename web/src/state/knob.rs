@@ -2,7 +2,6 @@
 //! compare outcomes.
 
 use std::rc::Rc;
-use switchyard_api::program;
 use switchyard_api::scenario::{RunConfig, ScenarioError};
 use switchyard_view::frame::Frame;
 use switchyard_view::library;
@@ -115,10 +114,6 @@ impl KnobComparison {
         builtin_key: Option<&str>,
         lang: Lang,
     ) {
-        if program::is_small() {
-            return;
-        }
-
         let key = Some((frame.run_id, lang));
         let mut is_stale = self.key != key;
         self.key = key;

@@ -1,7 +1,7 @@
 //! The page layout, including the panel height and the pinned panel. It is persisted in local
 //! storage.
 
-use crate::browser;
+use super::storage::Storage;
 use switchyard_view::numbers;
 use switchyard_view::panel::Tab;
 
@@ -51,19 +51,18 @@ impl Default for Layout {
 
 impl Layout {
     /// Loads the layout from local storage, using defaults for missing values.
-    pub fn load() -> Self {
-        let number = |key: &str| browser::load_stored(key).and_then(|text| text.parse().ok());
-        let pinned_tab = browser::load_stored("pinned").and_then(|key| Tab::from_key(&key));
+    pub fn load(storage: &Storage) -> Self {
+        let number = |key: &str| storage.get(key).and_then(|text| text.parse().ok());
+        let pinned_tab = storage.get("pinned").and_then(|key| Tab::from_key(key));
         let split = number("split").unwrap_or(500).clamp(SPLIT_MIN, SPLIT_MAX);
-        let shows_details = browser::load_stored("closer").is_some_and(|value| value == "yes");
-        let auto_slowdown = browser::load_stored("eased").is_none_or(|value| value == "yes");
-        let prefers_cluster_view =
-            browser::load_stored("cluster").is_some_and(|value| value == "yes");
+        let shows_details = storage.get("closer").is_some_and(|value| &**value == "yes");
+        let auto_slowdown = storage.get("eased").is_none_or(|value| &**value == "yes");
+        let prefers_cluster_view = storage.get("cluster").is_some_and(|value| &**value == "yes");
         Self {
             pinned_tab,
             panel_height: number("panels"),
             split,
-            fits_two_panels: browser::is_wide(),
+            fits_two_panels: true,
             shows_details,
             auto_slowdown,
             prefers_cluster_view,
@@ -71,19 +70,19 @@ impl Layout {
     }
 
     /// Saves the layout to local storage.
-    pub fn save(&self) {
-        browser::store("pinned", self.pinned_tab.map_or("", Tab::key));
-        browser::store(
+    pub fn save(&self, storage: &mut Storage) {
+        storage.set("pinned", self.pinned_tab.map_or("", Tab::key));
+        storage.set(
             "panels",
             &self.panel_height.map_or_else(String::new, |height| height.to_string()),
         );
-        browser::store("split", &self.split.to_string());
+        storage.set("split", &self.split.to_string());
         for (key, value) in [
             ("closer", self.shows_details),
             ("eased", self.auto_slowdown),
             ("cluster", self.prefers_cluster_view),
         ] {
-            browser::store(key, if value { "yes" } else { "no" });
+            storage.set(key, if value { "yes" } else { "no" });
         }
     }
 

@@ -15,17 +15,12 @@ pub enum SaveCommand {
     Saved(Result<String, store::StorageError>),
     /// Saves the run as a file.
     SaveAsFile,
-    /// Shows an offer at the foot of the page.
-    Offer(Offer),
     /// Dismisses the offer.
     Decline,
     /// Loads a saved run's link (the run, encoded as for a URL) from storage in order to open it.
     Fetch(Box<SavedRun>),
     /// Opens a saved run, given the link loaded by `Fetch`.
     Open(Box<SavedRun>, String),
-    /// Takes over the autosave of the closed tab with the given ID, whose state the page already
-    /// shows.
-    AdoptAutosave(String),
     /// Imports a file's runs into the saved runs, given its name and bytes.
     Import(String, Vec<u8>),
     /// Shows a notification.

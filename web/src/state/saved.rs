@@ -13,9 +13,11 @@
 //!
 //! The newest autosave of a closed tab is offered once, within a day. It is offered to a page whose
 //! URL has no run, or whose URL equals the closed tab's but lacks some of its state (a reload after
-//! a crash). The first user action dismisses the offer. The last few autosaves remain in the saved
-//! runs dialog, listed as unsaved, for a month. Saving a run or starting another leaves nothing to
-//! offer.
+//! a crash). The first user action dismisses the offer.
+//!
+//! A run that is replaced before it was saved is stored like the autosave of a closed tab. The
+//! dialog of saved runs lists both kinds as unsaved. Runs of built-in scenarios and the user's own
+//! scenarios have separate limits, so that playing never pushes out something that was built.
 
 pub mod tab_locks;
 pub mod file;
@@ -41,9 +43,11 @@ pub const NAME_MAX: usize = 80;
 const ID_MAX: usize = 40;
 /// Maximum length of a stored scenario title, in characters.
 const TITLE_MAX: usize = 200;
-/// Maximum number of autosaves kept for closed tabs.
-const CLOSED_TABS_MAX: usize = 5;
-/// Time for which a closed tab's autosave is kept, in milliseconds.
+/// Maximum number of unsaved runs of built-in scenarios.
+pub const CLOSED_TABS_MAX: usize = 5;
+/// Maximum number of unsaved runs of the user's own scenarios. These do not expire.
+pub const OWN_SCENARIOS_MAX: usize = 100;
+/// Time for which an unsaved run of a built-in scenario is kept, in milliseconds.
 const CLOSED_TAB_TTL_MS: u64 = 30 * 86_400_000;
 /// Time for which a closed tab's autosave is offered, in milliseconds.
 const OFFER_TTL_MS: u64 = 86_400_000;
@@ -243,13 +247,21 @@ pub fn find_closed_tabs(
     closed.order_by_key(|(entry, _)| std::cmp::Reverse(entry.saved_at_ms));
 
     let age = |entry: &SavedRun| now_ms.saturating_sub(entry.saved_at_ms);
-    let retained_count = closed
-        .iter()
-        .take(CLOSED_TABS_MAX)
-        .filter(|(entry, _)| age(entry) <= CLOSED_TAB_TTL_MS)
-        .count();
-    let expired =
-        closed.split_off(retained_count).into_iter().map(|(entry, _)| entry.id.clone()).collect();
+    let mut expired = Vec::new();
+    let (mut builtin_count, mut own_count) = (0, 0);
+    closed.retain(|(entry, _)| {
+        let is_kept = if entry.builtin.is_some() {
+            builtin_count += 1;
+            builtin_count <= CLOSED_TABS_MAX && age(entry) <= CLOSED_TAB_TTL_MS
+        } else {
+            own_count += 1;
+            own_count <= OWN_SCENARIOS_MAX
+        };
+        if !is_kept {
+            expired.push(entry.id.clone());
+        }
+        is_kept
+    });
 
     let restored = closed.iter().find(|(_, tab)| tab.is_restored_by(address));
     let offered = closed.iter().find(|(entry, tab)| {
@@ -409,5 +421,22 @@ mod tests {
             now,
         );
         assert_eq!(expired, ["1"]);
+    }
+
+    #[test]
+    fn neither_age_nor_runs_of_builtin_scenarios_push_out_an_own_scenario() {
+        let now = 100 * CLOSED_TAB_TTL_MS;
+        let own_scenario = |id: &str, saved_at_ms| SavedRun {
+            builtin: None,
+            ..autosave(id, saved_at_ms, ClosedTab::default())
+        };
+        let mut entries = vec![own_scenario("built", 0)];
+        entries.extend((0..20).map(|n| autosave(&n.to_string(), now - n, ClosedTab::default())));
+        let expired =
+            |entries: &[SavedRun]| find_closed_tabs(entries, &BTreeSet::new(), "", None, now).1;
+        assert!(!expired(&entries).contains(&"built".to_owned()));
+
+        entries.extend((0..OWN_SCENARIOS_MAX).map(|n| own_scenario(&format!("own {n}"), now)));
+        assert!(expired(&entries).contains(&"built".to_owned()));
     }
 }

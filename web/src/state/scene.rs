@@ -1,5 +1,9 @@
 //! The properties shared by all components: the frame, the UI state and the callback for commands.
 
+mod extras;
+
+pub use extras::Extras;
+
 use super::command::Command;
 use super::ui::Ui;
 use std::rc::Rc;
@@ -18,6 +22,10 @@ pub struct Scene {
     /// The scenario's adjustable parameter (knob) and the run's outcomes under different values of
     /// it.
     pub knob_comparison: super::knob::KnobComparison,
+    /// The views that the program has for the pictures of topics.
+    pub extras: &'static dyn Extras,
+    /// The latest message for screen readers.
+    pub announcement: Rc<str>,
     /// The callback that sends commands to the root component.
     pub emit: Callback<Command>,
 }

@@ -1,17 +1,14 @@
 //! Share links: encodes a run as a URL fragment and decodes it again.
 
-use super::builder::BuilderState;
-use super::jobs::JobTable;
 use super::knob::KnobState;
-use super::mode::Mode;
 use super::present::Presentation;
 use super::race::Race;
 use super::selection::{data_about_token, parse_data_about_token};
 use super::ui::{Banner, Ui};
+use std::collections::BTreeMap;
 use switchyard_api::ids::Seq;
 use switchyard_api::link::RunLink;
 use switchyard_api::order::CollectOrdered as _;
-use switchyard_api::program;
 use switchyard_api::session::{ReplayDivergence, Session};
 use switchyard_api::subject::PictureKind;
 use switchyard_view::frame::Frame;
@@ -23,22 +20,18 @@ use switchyard_view::text::{Lang, Text};
 /// The link parameter that asks for a replay of the inputs.
 const REPLAY_PARAM: &str = "replay";
 
-/// Returns the URL fragment that reproduces the run with its branches (alternative timelines),
-/// current time, view and race (variants of the scenario that run side by side, one per lane).
-pub fn fragment_of(player: &Player, ui: &Ui) -> String {
-    link_of(player, ui).encode()
-}
+/// The parameters of a link for the panel, the selection and the mode.
+pub type LinkParams = BTreeMap<String, String>;
 
-/// Returns the URL fragment for somebody else, which begins the story or replays the inputs so far.
-/// Returns `None` if there are none, or if the page shows more than the plain run: [`fragment_of`]
-/// then serves.
-pub fn replay_fragment_of(player: &Player, ui: &Ui) -> Option<String> {
-    if let Some(address) = ui.story_address() {
-        return Some(format!("story={address}"));
+/// Returns the URL fragment for somebody else, which begins the story or replays the inputs so far
+/// of `run_link`. Returns `None` if there are none, or if the page shows more than the plain run:
+/// the address then serves.
+pub fn replay_fragment_of(mut run_link: RunLink, player: &Player, ui: &Ui) -> Option<String> {
+    if let Some(facts) = &ui.mode.story {
+        return Some(format!("story={}", facts.address));
     }
 
-    let mut run_link = link_of(player, ui);
-    let is_plain_run = ui.mode == Mode::default()
+    let is_plain_run = ui.mode.is_plain_run()
         && ui.race.is_none()
         && ui.exercise.is_none()
         && ui.presentation.is_none()
@@ -51,8 +44,17 @@ pub fn replay_fragment_of(player: &Player, ui: &Ui) -> Option<String> {
     Some(run_link.encode())
 }
 
-/// Returns the link that the address, a saved run and an autosave all store.
+/// Returns the link that the address, a saved run and an autosave all store. It reproduces the run
+/// with its branches (alternative timelines), current time, view and race (variants of the scenario
+/// that run side by side, one per lane).
 pub fn link_of(player: &Player, ui: &Ui) -> RunLink {
+    let mut run_link = link_without_variants(player, ui);
+    add_variants(&mut run_link, &player.session().borrow(), ui);
+    run_link
+}
+
+/// Returns the result of [`link_of`] for a page that has neither a race nor a knob.
+pub fn link_without_variants(player: &Player, ui: &Ui) -> RunLink {
     let mut run_link = link_without_playback(&player.session().borrow(), ui);
     let stop_conditions: Vec<_> = player.stop_conditions().collect();
     add_playback_params(&mut run_link, &stop_conditions, player.speed_override());
@@ -62,6 +64,7 @@ pub fn link_of(player: &Player, ui: &Ui) -> RunLink {
 /// Returns the result of [`link_of`] for the player that built `frame`.
 pub fn link_of_frame(frame: &Frame, ui: &Ui) -> RunLink {
     let mut run_link = link_without_playback(&frame.session(), ui);
+    add_variants(&mut run_link, &frame.session(), ui);
     let stop_conditions: Vec<_> = frame.stop_conditions.iter().map(String::as_str).collect();
     add_playback_params(&mut run_link, &stop_conditions, frame.speed_override);
     run_link
@@ -69,23 +72,7 @@ pub fn link_of_frame(frame: &Frame, ui: &Ui) -> RunLink {
 
 /// Returns the link data for the session and UI state.
 fn link_without_playback(session: &Session, ui: &Ui) -> RunLink {
-    let mut run_link = RunLink::from_session(session);
-    let link = &mut run_link.link;
-    if let Some(race) = program::unless_trimmed(ui.race.as_ref()) {
-        for choice in &race.lane_choices {
-            let (policies, overrides) = choice.to_link(session.model());
-            link.lanes.push(policies);
-            link.lane_sets.push(overrides);
-        }
-        if link.lane_sets.iter().all(Vec::is_empty) {
-            link.lane_sets.clear();
-        }
-    }
-
     let is_system_figure = ui.is_system_figure(PictureKind::from_model(session.model()));
-    let build = program::unless_trimmed(ui.mode.builder()).map(BuilderState::link_token);
-    // Periodic tasks have an address of their own, so this link shows only their run.
-    let jobs = program::unless_trimmed(ui.mode.jobs()).filter(|jobs| jobs.periodic.is_none());
     let view_params = [
         ("tab", (ui.tab != Tab::default()).then(|| ui.tab.key().to_owned())),
         // Whether the main area shows the picture of the scenario's topic or the whole cluster.
@@ -98,17 +85,33 @@ fn link_without_playback(session: &Session, ui: &Ui) -> RunLink {
         ("on", data_about_token(ui.selected)),
         ("event", ui.selected_event.map(|event| event.0.to_string())),
         ("present", ui.presentation.map(|present| present.link_token().to_owned())),
-        // The knob is a setting that the scenario offers the user to vary.
-        ("knob", program::unless_trimmed(ui.knob.as_ref()).and_then(KnobState::link_token)),
-        ("build", build.or_else(|| is_system_figure.then(|| "open".to_owned()))),
-        ("jobs", jobs.map(|jobs| jobs.settings.to_link_value())),
-        ("practice", jobs.and_then(|jobs| Some(jobs.practice.as_ref()?.seed.to_string()))),
+        ("build", is_system_figure.then(|| "open".to_owned())),
     ];
-    link.view = view_params
+
+    let mut run_link = RunLink::from_session(session);
+    run_link.link.view = view_params
         .into_iter()
         .filter_map(|(key, value)| Some((key.to_owned(), value?)))
         .collect_ordered();
+    for (key, value) in &ui.mode.link_params {
+        run_link.link.view.insert((*key).to_owned(), value.clone());
+    }
     run_link
+}
+
+/// Adds the lanes of the race, and the knob (a setting that the scenario offers the user to vary).
+fn add_variants(RunLink { link, .. }: &mut RunLink, session: &Session, ui: &Ui) {
+    for choice in ui.race.iter().flat_map(|race| &race.lane_choices) {
+        let (policies, overrides) = choice.to_link(session.model());
+        link.lanes.push(policies);
+        link.lane_sets.push(overrides);
+    }
+    if link.lane_sets.iter().all(Vec::is_empty) {
+        link.lane_sets.clear();
+    }
+    if let Some(token) = ui.knob.as_ref().and_then(KnobState::link_token) {
+        link.view.insert("knob".to_owned(), token);
+    }
 }
 
 /// The run and UI state restored from a link.
@@ -122,6 +125,8 @@ pub struct LoadedLink {
     pub ui: Ui,
     /// Whether the link asks for a replay of its inputs.
     pub is_replay: bool,
+    /// The link's parameters, from which a mode reads its own.
+    pub params: LinkParams,
 }
 
 impl LoadedLink {
@@ -149,40 +154,33 @@ pub fn divergence_banner(lang: Lang, (divergence, engine): &(ReplayDivergence, S
 pub fn open_fragment(fragment: &str) -> Result<LoadedLink, String> {
     let OpenedLink { player, divergence, view_request } = open_link(fragment)?;
     let is_replay = view_request.params.contains_key(REPLAY_PARAM);
-    Ok(LoadedLink { ui: ui_for(view_request, &player), player, divergence, is_replay })
+    let ui = ui_for(&view_request, &player);
+    Ok(LoadedLink { ui, player, divergence, is_replay, params: view_request.params })
 }
 
 /// Returns the UI state requested by a link or an embedded figure's URL, with defaults for
 /// everything else.
-pub fn ui_for(request: ViewRequest, player: &Player) -> Ui {
+pub fn ui_for(request: &ViewRequest, player: &Player) -> Ui {
     let session = player.session().borrow();
-    // The small program opens only links that have none of these parameters.
-    let param = |key: &str| {
-        if program::is_small() { None } else { request.params.get(key).map(String::as_str) }
-    };
+    let param = |key: &str| request.params.get(key).map(String::as_str);
     let tab = param("tab").and_then(Tab::from_key);
-    let jobs = param("jobs")
-        .and_then(|rules| JobTable::from_config(session.config(), rules, param("practice")));
-    let playground_param = |key: &str| if request.embed.is_none() { param(key) } else { None };
-    let builder = playground_param("build")
-        .map(|value| BuilderState::from_link_token(value, &session, player.run_id()));
 
     let mut ui = Ui {
         tab: tab.unwrap_or_else(|| panel::initial_tab(Tab::default(), &session)),
         selected: param("on").and_then(parse_data_about_token).unwrap_or_default(),
-        prefers_picture: playground_param("stage").map(|value| value == "subject"),
+        prefers_picture: param("stage").map(|value| value == "subject"),
         selected_event: param("event").and_then(|value| value.parse().ok()).map(Seq),
         presentation: param("present")
             .map(|value| Presentation { dark: value == "dark", blank: false }),
         knob: param("knob").and_then(|value| KnobState::from_link_token(value, session.config())),
-        mode: jobs.map(Box::new).map(Mode::Jobs).or(builder.map(Mode::Builder)).unwrap_or_default(),
-        race: request.lanes.map(Race::new),
+        race: request.lanes.clone().map(Race::new),
         ..Ui::default()
     };
 
     if let Some(embed) = request.embed {
         ui.tab = embed.panel.unwrap_or_else(|| panel::initial_tab(ui.tab, &session));
         ui.embed = Some(embed);
+        ui.prefers_picture = None;
         ui.presentation = None;
     }
     ui
@@ -191,7 +189,6 @@ pub fn ui_for(request: ViewRequest, player: &Player) -> Ui {
 #[cfg(test)]
 mod tests {
     use super::*;
-    use crate::state::jobs;
     use crate::state::selection::SelectedItem;
     use switchyard_api::clock::{Duration, Time};
     use switchyard_api::ids::NodeId;
@@ -202,6 +199,14 @@ mod tests {
     use switchyard_view::race::LaneChoice;
     use switchyard_view::speed::Speed;
     use switchyard_view::wording::headline::cluster_headline;
+
+    fn fragment_of(player: &Player, ui: &Ui) -> String {
+        link_of(player, ui).encode()
+    }
+
+    fn replay_fragment(player: &Player) -> Option<String> {
+        replay_fragment_of(link_of(player, &Ui::default()), player, &Ui::default())
+    }
 
     #[test]
     fn link_restores_the_run_and_its_time() {
@@ -227,14 +232,14 @@ mod tests {
         let mut player =
             Player::new(switchyard_api::builtin::config("raft-sandbox").unwrap()).unwrap();
         player.seek(Time(4_000_000));
-        assert_eq!(replay_fragment_of(&player, &Ui::default()), None);
+        assert_eq!(replay_fragment(&player), None);
         player.apply_input(Input::Crash("n2".to_owned())).unwrap();
         player.seek(Time(9_000_000));
         let headline = |player: &mut Player| cluster_headline(&player.frame(), Lang::En);
         assert!(headline(&mut player).unwrap().starts_with("You crashed n2."));
         assert!(!open_fragment(&fragment_of(&player, &Ui::default())).unwrap().is_replay);
 
-        let loaded = open_fragment(&replay_fragment_of(&player, &Ui::default()).unwrap()).unwrap();
+        let loaded = open_fragment(&replay_fragment(&player).unwrap()).unwrap();
         assert!(loaded.is_replay && loaded.divergence.is_none());
         let mut replay = loaded.player;
         replay.replay_inputs();
@@ -251,28 +256,12 @@ mod tests {
     }
 
     #[test]
-    fn a_link_opens_the_same_table_of_jobs() {
-        let mut jobs = JobTable::example();
-        jobs.change(jobs::JobsRequest::LargerPriorityFirst(true));
-        jobs.change(jobs::JobsRequest::Set(jobs::SettingField::Levels, "1 SJF".to_owned()));
-        jobs.change(jobs::JobsRequest::Set(jobs::SettingField::ContextSwitch, "0.5".to_owned()));
-        jobs.change(jobs::JobsRequest::Practice(crate::state::practice::PracticeRequest::Begin(
-            7, true,
-        )));
-        let mut player = Player::new(jobs.config()).unwrap();
-        player.seek(Time::NEVER);
-        let ui = Ui { mode: Mode::Jobs(Box::new(jobs.clone())), ..Ui::default() };
-        let loaded_ui = open_fragment(&fragment_of(&player, &ui)).unwrap().ui;
-        assert_eq!(loaded_ui.mode.jobs(), Some(&JobTable { rows_before_practice: None, ..jobs }));
-    }
-
-    #[test]
     fn a_figure_opens_on_the_panel_that_it_asks_for() {
         let options =
             embed::EmbedOptions::read(|key| (key == "views").then(|| "stage,lanes".to_owned()))
                 .unwrap();
         let (player, request) = options.open().unwrap();
-        let ui = ui_for(request, &player);
+        let ui = ui_for(&request, &player);
         assert_eq!(ui.tab, Tab::Lanes);
         assert_eq!(ui.embed, Some(options.layout));
     }

@@ -1,34 +1,31 @@
 //! UI state: the user's choices, none of which change the run.
 
-use super::brief::BriefState;
 use super::column_mapping::ColumnDialog;
 use super::database::OpenedDatabase;
 use super::exercise::ActiveExercise;
-use super::game::GameState;
 use super::knob::KnobState;
 use super::layout::Layout;
-use super::mode::{Mode, Overlay};
+use super::mode::ModeFacts;
 use super::offer::{Offer, Takeover};
 use super::picture::PictureState;
 use super::present::Presentation;
 use super::race::Race;
-use super::script::EditorState;
+use super::recorder::Recorder;
 use super::selection::{SelectedItem, Selection};
-use super::story::Recorder;
+use super::storage::Storage;
+use serde::{Deserialize, Serialize};
 use std::ops::Range;
 use std::rc::Rc;
 use switchyard_api::ids::Seq;
 use switchyard_api::predicate::EventCategory;
-use switchyard_api::program;
-use switchyard_api::scenario::RunConfig;
-use switchyard_api::scenario::model::Model;
 use switchyard_api::subject::PictureKind;
 use switchyard_view::embed_layout::EmbedLayout;
-use switchyard_view::frame::{Frame, StageSide};
+use switchyard_view::frame::{ComparedBranch, Frame, StageSide};
 use switchyard_view::library;
 use switchyard_view::panel::Tab;
 use switchyard_view::pictures::{ClickAction, Parts};
-use switchyard_view::story::{self, Reading};
+use switchyard_view::program::Program;
+use switchyard_view::story;
 use switchyard_view::text::{Lang, Text, scenario_title};
 use switchyard_view::theme::Theme;
 
@@ -84,7 +81,7 @@ impl Banner {
 }
 
 /// The dialog that is open over the page.
-#[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
 pub enum Dialog {
     /// No dialog.
     #[default]
@@ -121,6 +118,15 @@ pub enum Dialog {
     Columns,
     /// The templates for building a new system.
     Templates,
+}
+
+/// A comparison that covers the mode. The mode returns when the comparison is closed.
+#[derive(Clone, Copy)]
+pub enum Overlay<'a> {
+    /// A race, which runs the same tasks under several policies.
+    Race(&'a Race),
+    /// Two branches (alternative timelines) of the run side by side.
+    Compare(&'a ComparedBranch),
 }
 
 /// The state of the user interface, apart from the run itself.
@@ -174,8 +180,19 @@ pub struct Ui {
     pub embed: Option<EmbedLayout>,
     /// Whether this is an embedded figure that plays at a constant speed.
     pub keeps_speed: bool,
-    /// The view that fills the page.
-    pub mode: Mode,
+    /// The description of the mode that fills the page.
+    pub mode: ModeFacts,
+    /// The browser's storage, with the drafts.
+    pub storage: Rc<Storage>,
+    /// The ID of the student whom the address names, or an empty string.
+    pub student: String,
+    /// The student's ID if the query string has it, or else an empty string. The page overwrites the
+    /// fragment, so only this ID is sure to find a draft again after a reload.
+    pub lasting_student: String,
+    /// Whether the browser has failed to autosave the user's own scenario.
+    pub has_unsaved_run: bool,
+    /// Whether the user has dismissed the notice that the browser does not save their work.
+    pub is_storage_notice_dismissed: bool,
     /// The database that was opened last.
     pub database: Option<OpenedDatabase>,
     /// The last table whose headings were not all understood.
@@ -184,14 +201,8 @@ pub struct Ui {
     pub exercise: Option<Rc<ActiveExercise>>,
     /// The presentation settings, while presentation mode is on.
     pub presentation: Option<Presentation>,
-    /// The story that is being read, which replaces everything below the top bar.
-    pub story: Option<Reading>,
-    /// The address of the story that is being loaded.
-    pub awaited_story: Option<String>,
-    /// The story that is being recorded. It outlasts its form and its run, which Undo restores.
+    /// The recorder of stories, while its form is open.
     pub recorder: Option<Rc<Recorder>>,
-    /// Whether the form of the recorder is open.
-    pub shows_recorder: bool,
     /// The race (policy comparison), which is an overlay on the mode.
     pub race: Option<Race>,
     /// The category of events that the jump actions seek to.
@@ -204,7 +215,7 @@ impl Ui {
     /// Returns the overlay that covers the mode. An overlay is hidden while the run is, so a race
     /// that is opened behind the job table appears when the table is closed.
     pub fn overlay<'a>(&'a self, frame: &'a Frame) -> Option<Overlay<'a>> {
-        if program::is_small() || !self.mode.shows_run() {
+        if self.mode.hides_run {
             return None;
         }
         let race = self.race.as_ref().map(Overlay::Race);
@@ -221,7 +232,7 @@ impl Ui {
     pub fn shows_details(&self) -> bool {
         let is_requested =
             self.layout.shows_details || self.selected_event.is_some() || self.pane == Pane::Panel;
-        is_requested && self.mode.editor().is_none() && !self.mode.is_designing()
+        is_requested && self.mode.edited_role.is_none() && !self.mode.is_designing
     }
 
     /// Returns whether the timeline grows with the run. That suits the introductory scenario, which
@@ -239,19 +250,30 @@ impl Ui {
     pub fn precomputes_run(&self) -> bool {
         let may_pose_question = self.embed.is_some_and(|embed| !embed.headline)
             || self.exercise.is_some()
-            || self.story.is_some()
+            || self.mode.story.is_some()
             || self.presentation.is_some();
-        let is_hidden = !self.mode.shows_run();
-        !(may_pose_question && self.mode.brief().is_none()
-            || is_hidden
-            || self.mode.editor().is_some()
+        !(may_pose_question && !self.has_brief()
+            || self.mode.hides_run
+            || self.mode.edited_role.is_some()
             || self.is_intro_scenario())
     }
 
     /// Returns whether an introductory scenario is shown, outside the builder.
     fn is_intro_scenario(&self) -> bool {
         (self.is_sandbox || self.builtin_index.is_some_and(library::is_introduction))
-            && self.mode.builder().is_none()
+            && !self.mode.is_designing
+    }
+
+    /// Returns whether the user is designing a system for a brief.
+    pub fn has_brief(&self) -> bool {
+        self.mode.is_designing && self.exercise.is_some()
+    }
+
+    /// Returns whether the page says that the browser does not save the user's work.
+    pub fn shows_storage_notice(&self) -> bool {
+        (self.has_unsaved_run || self.storage.has_unsaved_work())
+            && !self.is_storage_notice_dismissed
+            && !self.mode.reports_storage
     }
 
     /// Returns the index of the running built-in scenario, even if its knob has been changed.
@@ -269,12 +291,8 @@ impl Ui {
         let lang = self.lang;
         let session = frame.session();
         let title = Some(session.model().title()).filter(|title| !title.is_empty());
-        (self.mode.cluster().map(|_| lang.translate(Text::ClusterTitle)))
-            .or_else(|| self.mode.own_raft().map(|_| lang.translate(Text::OwnRaftName)))
-            .or_else(|| self.mode.game()?.index().map(|_| lang.translate(Text::GameTitle)))
-            .or_else(|| Some(self.story.as_ref()?.story.title.translate(lang.tag())))
+        (self.mode.title.as_deref())
             .or_else(|| self.exercise.as_ref()?.title(lang))
-            .or_else(|| self.mode.editor().map(|_| lang.translate(Text::ScriptTitle)))
             .or_else(|| scenario_title(lang, self.base_builtin_key()?))
             .or(title)
             .unwrap_or(lang.translate(Text::CustomScenario))
@@ -291,9 +309,9 @@ impl Ui {
     /// Returns whether the stage can show a topic-specific picture. Figures with `views=stage`
     /// always expect the whole cluster.
     pub fn has_picture(&self, frame: &Frame) -> bool {
-        !program::is_small()
-            && frame.picture_kind != PictureKind::Cluster
-            && (self.mode.editor().is_some()
+        frame.picture_kind != PictureKind::Cluster
+            && Program::current().has_picture(frame.picture_kind)
+            && (self.mode.edited_role.is_some()
                 || self.embed.is_none_or(|embed| embed.starts_with_picture))
     }
 
@@ -301,9 +319,7 @@ impl Ui {
     pub fn shows_picture(&self, frame: &Frame) -> bool {
         self.has_picture(frame)
             && self.prefers_picture.unwrap_or(
-                self.embed.is_some()
-                    || self.mode.is_designing()
-                    || !self.layout.prefers_cluster_view,
+                self.embed.is_some() || self.mode.is_designing || !self.layout.prefers_cluster_view,
             )
     }
 
@@ -321,7 +337,7 @@ impl Ui {
 
     /// Returns whether the stage shows `frame` as a system of tiers.
     pub fn shows_system(&self, frame: &Frame) -> bool {
-        !program::is_small() && self.picture_kind(frame) == PictureKind::System
+        self.picture_kind(frame) == PictureKind::System
     }
 
     /// Returns whether the page is an embedded figure of a system, which charts the whole run and
@@ -330,7 +346,7 @@ impl Ui {
         kind == PictureKind::System
             && self.embed.is_some_and(|embed| embed.starts_with_picture)
             && self.exercise.is_none()
-            && matches!(self.mode, Mode::Run)
+            && self.mode.is_plain_run()
     }
 
     /// Returns whether the causes of missed goals are confirmed by experiment. A plain figure does
@@ -342,7 +358,7 @@ impl Ui {
     /// Returns whether the parts of the picture of `frame` open cards. A system has no nodes or
     /// messages, but tiers, which are selected.
     pub fn has_cards(&self, frame: &Frame) -> bool {
-        let is_ending = self.mode.game().is_some_and(|state| state.win.is_some());
+        let is_ending = self.mode.turns.is_some_and(|turns| turns.is_won);
         !is_ending
             && frame.side != StageSide::Compared
             && self.picture_kind(frame) != PictureKind::System
@@ -353,32 +369,24 @@ impl Ui {
         self.embed.is_none()
             && self.presentation.is_none()
             && self.exercise.is_none()
-            && self.story.is_none()
-    }
-
-    /// Returns the key or the link of the story that is being read or loaded.
-    pub fn story_address(&self) -> Option<&str> {
-        self.awaited_story.as_deref().or(self.story.as_ref().map(|reading| &*reading.address))
+            && self.mode.story.is_none()
     }
 
     /// Returns the key of the built-in story about the run in `frame`. A level is about Raft.
     pub fn story_key(&self, frame: &Frame) -> Option<&'static str> {
-        if self.mode.game().is_some() {
+        if self.mode.turns.is_some() {
             return Some(story::OPENING_STORY);
         }
         story::key_for(self.base_builtin_key(), self.is_sandbox, frame)
     }
 
-    /// Returns the parts that the picture leaves out: for a story, for the newest recorded step
-    /// while the run rests there, for a level, or for an embedded figure.
+    /// Returns the parts that the picture leaves out: for the mode, for the newest recorded step
+    /// while the run rests there, or for an embedded figure.
     pub fn hidden_parts(&self, frame: &Frame) -> Parts {
-        match (&self.story, &self.recorder) {
-            (Some(reading), _) => reading.hidden(),
-            (_, Some(recorder)) if self.shows_recorder => {
-                recorder.recording.hidden_at(frame.view.now)
-            }
-            _ if self.mode.game().is_some() => Parts::INDEXES,
-            _ => self.embed.map_or(Parts::NONE, |embed| embed.hidden),
+        match (self.mode.hidden_parts, &self.recorder) {
+            (Some(parts), _) => parts,
+            (None, Some(recorder)) => recorder.recording.hidden_at(frame.view.now),
+            (None, None) => self.embed.map_or(Parts::NONE, |embed| embed.hidden),
         }
     }
 
@@ -412,42 +420,15 @@ impl Ui {
         self.layout.auto_slowdown && !self.keeps_speed
     }
 
-    /// Shows the panel for `tab`, also on a phone. Closes the builder and, outside an exercise, the
-    /// script editor.
+    /// Shows the panel for `tab`, also on a phone.
     pub fn show_panel(&mut self, tab: Tab) {
         self.tab = tab;
         self.pane = Pane::Panel;
-        match self.mode {
-            Mode::Builder(_) => self.mode = Mode::Run,
-            Mode::Script(_) if self.exercise.is_none() => self.mode = Mode::Run,
-            _ => {}
-        }
     }
 
-    /// Chooses the mode for the newly loaded `config`: that of a brief or a level, the script editor if the run
-    /// or the exercise has a script, or else the run. The builder stays open, except in an exercise.
-    pub fn choose_mode_for(&mut self, config: &RunConfig) {
-        let keeps_builder = self.mode.builder().is_some() && self.exercise.is_none();
-        if !self.mode.shows_run() || keeps_builder {
-            return;
-        }
-        if !program::is_small()
-            && let Some(exercise) = &self.exercise
-            && let Some(design) = exercise.design()
-        {
-            let old = self.mode.brief().map(Rc::as_ref);
-            let state = BriefState::new(&exercise.assignment, design.clone(), config.clone(), old);
-            self.mode = Mode::Brief(Rc::new(state));
-        } else if let Some(state) =
-            self.exercise.as_ref().and_then(|it| GameState::new(&it.assignment))
-        {
-            self.mode = Mode::Game(Rc::new(state));
-        } else if program::is_small() {
-            self.mode = Mode::Run;
-        } else {
-            let editor = EditorState::for_run(&Model::new(config), self.exercise.as_deref());
-            self.mode = editor.map_or(Mode::Run, Mode::Script);
-        }
+    /// Returns the browser's storage for modification.
+    pub fn storage_mut(&mut self) -> &mut Storage {
+        Rc::make_mut(&mut self.storage)
     }
 
     /// Clears the selection and the choices on the picture, which refer to a previous run.

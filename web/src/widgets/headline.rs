@@ -1,10 +1,9 @@
 //! The parts of a headline: the summary of a scenario, and a line with its buttons.
 
 use super::icons::icon;
-use super::knob::{has_manual_policy_change, parameter_knob};
+use super::knob::has_manual_policy_change;
 use crate::state::action::ActionContext;
 use crate::state::{Command, Dialog, Scene};
-use switchyard_api::program;
 use switchyard_view::protocol_choice::protocol_name;
 use switchyard_view::text::{Lang, Text, scenario_headline, scenario_summary};
 use switchyard_view::wording::sandbox;
@@ -30,7 +29,7 @@ pub fn headline_row(scene: &Scene, text: Html, buttons: Html) -> Html {
         <div class="lead">
             { text }
             { buttons }
-            { parameter_knob(scene) }
+            { scene.extras.knob(scene) }
             if has_links { { related_links(scene) } }
         </div>
     }
@@ -38,8 +37,7 @@ pub fn headline_row(scene: &Scene, text: Html, buttons: Html) -> Html {
 
 /// Renders the run's result if that is due, and otherwise `message`.
 fn sentence(scene: &Scene, message: String) -> Html {
-    let result = if program::is_small() { None } else { result_sentences(scene) };
-    let Some([message, detail]) = result else {
+    let Some([message, detail]) = scene.extras.result_sentences(scene) else {
         return html! { <p data-testid="lead">{ message }</p> };
     };
     html! { <p data-testid="lead" class="compared">{ message }<small data-testid="lead-more">{ detail }</small></p> }
@@ -47,7 +45,7 @@ fn sentence(scene: &Scene, message: String) -> Html {
 
 /// Returns a headline and a second line about the whole run. A written result is due once the knob
 /// has been used or the run has ended. Other scenarios get a comparison while the knob is turned.
-fn result_sentences(scene: &Scene) -> Option<[String; 2]> {
+pub fn result_sentences(scene: &Scene) -> Option<[String; 2]> {
     let state = &scene.knob_comparison;
     let lang = scene.ui.lang;
     let is_due = scene.ui.knob.is_some() || scene.frame.view.over;
@@ -138,7 +136,10 @@ fn styled_button(
         // In a comparison, the knob is the main way to try another policy.
         Some(Command::ApplyInput(input)) => input.sets_policy() && scene.frame.baseline.is_some(),
         command => {
-            matches!(command, Some(Command::Play(true) | Command::Race(_) | Command::Build(_)))
+            matches!(
+                command,
+                Some(Command::Play(true) | Command::Race(_) | Command::OpenBuilder(_))
+            )
         }
     };
     let onclick = command.map_or_else(Callback::noop, |command| scene.command_callback(command));

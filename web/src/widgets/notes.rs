@@ -16,7 +16,7 @@ pub fn bar(scene: &Scene) -> Html {
         && scene.ui.embed.is_none()
         // A knob may turn a setting of a built-in scenario off on purpose.
         && scene.ui.knob.as_ref().is_none_or(|knob| knob.builtin_index.is_none())
-        && scene.ui.mode.shows_run()
+        && !scene.ui.mode.hides_run
         && scene.ui.overlay(&scene.frame).is_none();
     if is_shown {
         collapsible_bar(scene)

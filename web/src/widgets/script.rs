@@ -2,8 +2,7 @@
 //! the notice shown when a script halts the run.
 
 use super::icons::icon;
-use crate::state::script::ScriptRequest;
-use crate::state::{Command, Mode, Scene};
+use crate::state::{Command, Scene};
 use switchyard_api::script::Role;
 use switchyard_view::effective;
 use switchyard_view::script::{describe_script_halt, role_texts};
@@ -16,11 +15,11 @@ pub fn editor_button(scene: &Scene, role: Role, id: &str) -> Html {
     let has_script = effective::script(scene.frame.session().model(), role).is_some();
     let label = scene.translate(if has_script { Text::ScriptEdit } else { Text::ScriptWrite });
     let name = format!("{label}: {}", scene.translate(role_texts(role)[0]));
-    let is_open = scene.ui.mode.editor().is_some_and(|editor| editor.role == role);
+    let is_open = scene.ui.mode.edited_role == Some(role);
     html! {
         if scene.ui.embed.is_none() && scene.ui.exercise.is_none() && !is_open {
             <button class="plain boxed write" data-testid={format!("{id}-{}", role.key())} title={name.clone()} aria-label={name}
-                onclick={scene.command_callback(Command::Script(ScriptRequest::Open(role)))}>{ icon("write") }<span class="word">{ label }</span></button>
+                onclick={scene.command_callback(Command::OpenScript(role))}>{ icon("write") }<span class="word">{ label }</span></button>
         }
     }
 }
@@ -34,7 +33,8 @@ pub fn halt_notice(scene: &Scene) -> Html {
 
 fn notice(scene: &Scene, role: Role) -> Html {
     let is_edited = scene.ui.overlay(&scene.frame).is_none()
-        && matches!(&scene.ui.mode, Mode::Script(editor) if editor.role == role);
+        && scene.ui.mode.edited_role == Some(role)
+        && !scene.ui.mode.hides_run;
     if is_edited && scene.ui.presentation.is_none() {
         return html! {};
     }
@@ -42,7 +42,7 @@ fn notice(scene: &Scene, role: Role) -> Html {
         <div class="broken-rule" role="alert" data-testid="halt">
             <p>{ describe_script_halt(scene.ui.lang, &scene.frame.session()) }</p>
             if scene.ui.embed.is_none() && scene.ui.presentation.is_none() {
-                <button class="link" onclick={scene.command_callback(Command::Script(ScriptRequest::Open(role)))}>{ scene.translate(Text::ScriptEdit) }</button>
+                <button class="link" onclick={scene.command_callback(Command::OpenScript(role))}>{ scene.translate(Text::ScriptEdit) }</button>
             }
         </div>
     }

@@ -75,6 +75,9 @@ texts! {
     Continue: "Continue", "继续";
     ContinueOffer: "Continue where you left off: {0} at {1}", "从离开处继续：{0}，{1}";
     Decline: "Not now", "暂不";
+    UnsavedLimits: "Your latest {0} scenarios stay here. Runs of built-in scenarios stay for a month, up to {1} of them.", "你自己的场景保留最近 {0} 个，不会过期。内置场景的运行最多保留 {1} 个，一个月后删除。";
+    WorkNotSaved: "This browser cannot save your work. It may be lost when you leave or reload the page.", "此浏览器无法保存你的内容，离开或刷新页面后可能丢失。";
+    DraftRestore: "Earlier draft", "之前的草稿";
     NotSaved: "Not saved. {0}", "未保存。{0}";
     StoreForbidden: "This browser does not let the page keep anything: the window is private, or stored data is blocked.", "此浏览器不允许页面保存数据：可能是隐私窗口，或已禁止存储。";
     StoreFull: "There is no room left in this browser's storage.", "此浏览器的存储空间已满。";

@@ -57,6 +57,7 @@ texts! {
     ThemeProjector: "projector", "投影";
     Help: "Help", "帮助";
     Close: "Close", "关闭";
+    TryAgainInPlayground: "The playground is loading. Try again when it is here.", "演练场正在加载，请稍后再试。";
     Dismiss: "Dismiss", "知道了";
     // The stage is the animated picture of the run.
     SkipToStage: "Skip to the main view", "跳到主视图";

@@ -37,6 +37,8 @@ texts! {
     StoryPartIndexes: "Match and next", "匹配进度";
     RecorderAction: "Record a story", "录制故事";
     RecorderIntro: "Play the run and act on it. Pause wherever you have something to say.", "播放并操作这次运行，在想讲解的地方暂停。";
+    RecorderStartOver: "New story", "新故事";
+    RecorderRestore: "Earlier story", "之前的故事";
     RecorderTitle: "Title", "标题";
     RecorderAdd: "Add a step here", "在此添加一步";
     RecorderRemove: "Remove this step", "删除这一步";
@@ -47,7 +49,8 @@ texts! {
     RecorderPoint: "Point at", "指向";
     RecorderAdapts: "My sentences stay true if the reader interferes", "读者干预后，我的讲解依然成立";
     RecorderFull: "The story has as many steps as it can have.", "步数已达上限。";
-    RecorderOtherBranch: "The run has changed before the last step. Undo that, or remove the step.", "最后一步之前的运行已经改变。请撤销改动，或删除这一步。";
+    RecorderOtherBranch: "This run is not the one that leads to the last step. Return to that run, or remove the step.", "当前运行不是通向最后一步的那次运行。请回到那次运行，或删除这一步。";
+    RecorderReturn: "Return to the story's run", "回到故事的运行";
     RecorderTooEarly: "Play past the last step, or remove it.", "请播放到最后一步之后，或删除这一步。";
     RecorderIncomplete: "Give the story a title, and each step a sentence.", "请填写标题，并为每一步写一句话。";
     RecorderTry: "Try it", "试播";

@@ -118,8 +118,10 @@ fn every_host_command_and_message_is_documented_with_its_fields() {
     let (_, verbs) = expected.split_once("expected ").expect("the error lists the valid commands");
 
     let sources = [
-        "../web/src/app/embedding.rs",
-        "../web/src/app/script.rs",
+        "../web/src/app/figure.rs",
+        "../web/src/modes/script.rs",
+        "../web/src/page/embedding.rs",
+        "../web/src/page/exercises.rs",
         "../web/src/shell/keyboard.rs",
         "scripts/boot.js",
         "loader/start.js",

@@ -68,7 +68,7 @@ pub fn buttons(scene: &Scene, dump: &ClusterDump) -> Html {
             <button class="plain" onclick={|_| browser::click("cluster-folder")}>{ scene.translate(Text::ClusterOpenFolder) }</button>
             <input type="file" id="cluster-folder" data-testid="cluster-folder" hidden=true webkitdirectory=true {onchange} />
             { for simulate }
-            <button class="plain" data-testid="cluster-close" onclick={scene.command_callback(Command::Cluster(None))}>{ icon("close") }{ scene.translate(Text::Close) }</button>
+            <button class="plain" data-testid="cluster-close" onclick={scene.command_callback(Command::CloseMode)}>{ icon("close") }{ scene.translate(Text::Close) }</button>
         </div>
     }
 }

@@ -33,7 +33,7 @@ pub fn dialog(
     let (link, link_status) = match answer {
         None => (None, cx.translate(Text::ClusterWorking).to_owned()),
         Some(ClusterAnswer::Link(Some(fragment))) if fragment.len() <= FRAGMENT_LENGTH_MAX => {
-            (Some(page_url::url_with_fragment(fragment)), String::new())
+            (Some(page_url::current().with_fragment(fragment)), String::new())
         }
         Some(ClusterAnswer::Refused(refusal)) => (None, format_refusal(cx.scene.ui.lang, refusal)),
         Some(_) => (None, cx.translate(Text::ClusterNoLink).to_owned()),

@@ -228,7 +228,7 @@ impl View {
             && is_manifest(&answer)
             && let Some(file) = dump.only_file()
         {
-            scene.send(Command::Cluster(None));
+            scene.send(Command::CloseMode);
             return files::open_as_run(file.clone(), scene.emit.clone());
         }
 

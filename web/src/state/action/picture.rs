@@ -37,7 +37,7 @@ pub fn part_command(frame: &Frame, ui: &Ui, part: ClickAction) -> Option<Command
 /// Returns whether the picture of `frame` offers inputs of `kind`, as a scenario's script names it.
 pub fn picture_offers(frame: &Frame, ui: &Ui, kind: &str) -> bool {
     let is_allowed = match &ui.exercise {
-        Some(exercise) => exercise.allows(kind) && ui.mode.game().is_none_or(|it| it.offers(kind)),
+        Some(exercise) => exercise.allows(kind) && ui.mode.turns.is_none_or(|it| it.offers(kind)),
         None => ui.embed.is_none_or(|embed| embed.controls),
     };
     is_allowed && ui.has_cards(frame)

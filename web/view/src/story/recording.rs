@@ -1,6 +1,8 @@
 //! Recording a story by annotating a run: each step gets the inputs since the previous one, and a
 //! condition that leads to exactly the point at which the teacher paused.
 
+mod draft;
+
 use super::file::{STEPS_MAX, Story, StoryStep};
 use super::reading::{Limits, Reading};
 use crate::pictures::Parts;
@@ -9,9 +11,10 @@ use crate::text::{Lang, Text};
 use serde_json::Value;
 use switchyard_api::clock::{Duration, Time};
 use switchyard_api::exercise::LocalisedText;
+use switchyard_api::link::RunLink;
 use switchyard_api::predicate::{EventCategory, Predicate};
 use switchyard_api::scenario::Step;
-use switchyard_api::session::Session;
+use switchyard_api::session::{BranchTree, Session};
 
 /// A way to reach a step: the first event of a category, if any, and the time after it.
 pub type Trigger = (Option<EventCategory>, Duration);
@@ -41,13 +44,13 @@ impl Recording {
         }
     }
 
-    /// Continues the story of `reading`, as far as it can be played. Returns the player at its last
+    /// Continues the story `source`, as far as it can be played. Returns the player at its last
     /// step.
     ///
     /// # Errors
     /// Returns an error if the story cannot be opened.
-    pub fn resume(reading: &Reading, limits: Limits) -> Result<(Self, Player), String> {
-        let mut source = Story::clone(&reading.story);
+    pub fn resume(source: &Story, limits: Limits) -> Result<(Self, Player), String> {
+        let mut source = source.clone();
         let (mut replay, mut player) = Reading::open(source.clone(), "", limits)?;
         replay.skip_to(STEPS_MAX, &mut player, limits);
 
@@ -57,6 +60,19 @@ impl Recording {
         let mut recording = Self { story: source, triggers: Vec::new(), times, inputs };
         recording.withdraw_last_ask();
         Ok((recording, player))
+    }
+
+    /// Returns a player that is paused at the newest step, in the run that leads there.
+    ///
+    /// # Errors
+    /// Returns an error if the scenario or an input is invalid.
+    pub fn player(&self) -> Result<Player, String> {
+        let mut run_link = RunLink::from_config(self.story.config.clone());
+        run_link.link.tree = BranchTree::single_branch(self.inputs.clone());
+        run_link.link.at = self.last_time().unwrap_or_default();
+        let mut player = Player::open(run_link)?;
+        player.set_playing(false);
+        Ok(player)
     }
 
     /// Returns the link to the story.

@@ -316,7 +316,7 @@ fn a_recording_replays_the_points_at_which_the_teacher_paused() {
             assert_eq!(reader.reading.hidden(), hidden);
             reader.next();
         }
-        let (resumed, _) = Recording::resume(&reader.reading, JUMP).unwrap();
+        let (resumed, _) = Recording::resume(&reader.reading.story, JUMP).unwrap();
         assert_eq!(resumed.story, recording.story);
     }
 

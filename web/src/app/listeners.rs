@@ -1,0 +1,67 @@
+//! The listeners that turn the browser's events into messages to the root component.
+
+use super::{App, Msg, figure};
+use crate::address::Address;
+use crate::browser;
+use crate::page::{Answer, Event};
+use crate::shell::{host_messages, keyboard};
+use gloo_events::{EventListener, EventListenerOptions};
+use wasm_bindgen::JsCast;
+use web_sys::EventTarget;
+use yew::Context;
+
+/// Returns the listeners of a page at `address`.
+pub(super) fn listeners(cx: &Context<App>, address: &Address) -> Vec<EventListener> {
+    let (Some(window), Some(document)) = (browser::window(), browser::document()) else {
+        return Vec::new();
+    };
+    let listen =
+        |target: &EventTarget, name: &'static str, read: fn(&web_sys::Event) -> Option<Msg>| {
+            let link = cx.link().clone();
+            let options = EventListenerOptions::enable_prevent_default();
+            EventListener::new_with_options(target, name, options, move |event| {
+                if let Some(msg) = read(event) {
+                    link.send_message(msg);
+                }
+            })
+        };
+
+    let (frontend, link) = (cx.props().frontend, cx.link().clone());
+    let mut listeners = vec![
+        EventListener::new(&window, "hashchange", move |_| frontend.announce_address(&link)),
+        listen(&document, "keydown", read_shortcut),
+        listen(&document, "visibilitychange", |_| {
+            Some(Msg::Event(Event::TabHidden(browser::document()?.hidden())))
+        }),
+        listen(&window, "storage", |_| Some(Msg::StorageChanged)),
+        // A page that the browser has frozen, as for Back, misses the events of the storage.
+        listen(&window, "pageshow", |_| Some(Msg::StorageChanged)),
+        listen(&document, "resume", |_| Some(Msg::StorageChanged)),
+        listen(&window, "beforeunload", |_| {
+            browser::end_edit();
+            Some(Msg::Event(Event::Leaving))
+        }),
+        listen(&window, "switchyard-reload", |_| Some(Msg::Event(Event::Reloading))),
+        listen(&window, "switchyard-playground-failed", |_| Some(Answer::PlaygroundFailed.into())),
+        listen(&window, "switchyard-playground-declined", |_| {
+            Some(Answer::PlaygroundDeclined.into())
+        }),
+    ];
+    if address.is_embedded() {
+        listeners.push(listen(&window, "message", |event| {
+            Some(Msg::Event(Event::FromHost(host_messages::read_request(event.dyn_ref()?)?)))
+        }));
+        listeners.extend(figure::playground_link_listeners(cx, &document));
+        if address.parameter("slide").is_some() {
+            listeners.push(keyboard::forward_slide_keys(&document));
+        }
+    }
+    listeners
+}
+
+fn read_shortcut(event: &web_sys::Event) -> Option<Msg> {
+    let action =
+        keyboard::action_for(event.dyn_ref()?).filter(|it| keyboard::allows_shortcut(it))?;
+    event.prevent_default();
+    Some(Msg::Event(Event::Shortcut(action)))
+}

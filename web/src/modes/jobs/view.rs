@@ -1,0 +1,298 @@
+//! The job table for textbook CPU scheduling problems. Each keystroke updates a Gantt chart with
+//! waiting times, and a comparison of the same jobs under the other disciplines.
+//!
+//! The view replaces the animated diagram of the cluster and its panels. The page's run is the run
+//! of these jobs under the chosen discipline, so links and exports work as for any other run.
+
+mod chart;
+mod explanation;
+mod grid;
+mod metrics;
+mod overview;
+mod periodic;
+mod settings;
+mod practice;
+
+use crate::modes::jobs::practice::PracticeRequest;
+use crate::modes::jobs::state::{JobTable, JobsRequest};
+use crate::state::{self, Command, Scene};
+use crate::widgets::icons::icon;
+use crate::widgets::stylesheet;
+use chart::Axis;
+use metrics::Metric;
+use switchyard_api::jobs::table::{self, CellError, format_micros};
+use switchyard_api::jobs::{
+    Discipline, FeedbackLevel, JobSet, SchedulingMethod, SchedulingRules, Settings, Solution,
+};
+use switchyard_navigation::SiteSection;
+use switchyard_view::numbers::NO_VALUE;
+use switchyard_view::text::{Lang, Text};
+use yew::{Html, classes, html};
+
+/// Returns the textbook's short name for `method`, followed by its full name.
+pub fn short_and_full_name(method: SchedulingMethod) -> [Text; 2] {
+    match method {
+        SchedulingMethod::Hrrn => [Text::JobsHrrn, Text::JobsHrrnLong],
+        SchedulingMethod::Feedback => [Text::JobsMlfq, Text::JobsMlfqLong],
+        SchedulingMethod::Multilevel => [Text::JobsMlq, Text::JobsMlqLong],
+        SchedulingMethod::Lrtf => [Text::JobsLrtf, Text::JobsLrtfLong],
+        SchedulingMethod::Basic(Discipline::Fcfs) => [Text::JobsFcfs, Text::JobsFcfsLong],
+        SchedulingMethod::Basic(Discipline::Sjf) => [Text::JobsSjf, Text::JobsSjfLong],
+        SchedulingMethod::Basic(Discipline::Srtf) => [Text::JobsSrtf, Text::JobsSrtfLong],
+        SchedulingMethod::Basic(Discipline::RoundRobin) => [Text::JobsRr, Text::JobsRrLong],
+        SchedulingMethod::Basic(Discipline::Priority) => {
+            [Text::JobsByPriority, Text::JobsByPriorityLong]
+        }
+        SchedulingMethod::Basic(Discipline::PreemptivePriority) => {
+            [Text::JobsPreemptive, Text::JobsPreemptiveLong]
+        }
+        SchedulingMethod::Basic(Discipline::Edf) => [Text::JobsEdf, Text::JobsEdfLong],
+    }
+}
+
+/// Returns the subtitle for `method`: the setting that determines its chart, such as the quantum.
+pub fn setting_summary(lang: Lang, method: SchedulingMethod, settings: &Settings) -> String {
+    let rules = &settings.rules;
+    match method {
+        SchedulingMethod::Feedback | SchedulingMethod::Multilevel => {
+            lang.translate_with(Text::JobsLevelsOf, &[&FeedbackLevel::format_all(&settings.levels)])
+        }
+        SchedulingMethod::Basic(Discipline::Sjf | Discipline::Srtf) if settings.next_burst => {
+            lang.translate(Text::JobsByNextBurst).to_owned()
+        }
+        SchedulingMethod::Basic(Discipline::RoundRobin) => {
+            lang.translate_with(Text::JobsQuantumOf, &[&format_micros(rules.quantum.0)])
+        }
+        SchedulingMethod::Basic(Discipline::Priority | Discipline::PreemptivePriority) => lang
+            .translate(if rules.larger_first {
+                Text::JobsLargerFirst
+            } else {
+                Text::JobsSmallerFirst
+            })
+            .to_owned(),
+        _ => String::new(),
+    }
+}
+
+/// Renders the button that restores the table that practice mode replaced.
+fn restore_button(scene: &Scene, jobs: &JobTable) -> Html {
+    html! {
+        if jobs.rows_before_practice.is_some() {
+            <button class="plain boxed" data-testid="jobs-restore" onclick={scene.command_callback(Command::to_mode(JobsRequest::Restore))}>{ scene.translate(Text::JobsRestore) }</button>
+        }
+    }
+}
+
+/// Renders the job table with its results, the practice view, or the periodic tasks.
+pub fn jobs(scene: &Scene, jobs: &JobTable) -> Html {
+    let (title, content) = match (&jobs.periodic, &jobs.practice) {
+        (Some(address), _) => (
+            Text::JobsPeriodic,
+            html! { <periodic::PeriodicTasks address={address.clone()} lang={scene.ui.lang} emit={scene.emit.clone()} /> },
+        ),
+        (None, Some(practice)) => (Text::PracticeTitle, practice::practice(scene, jobs, practice)),
+        (None, None) => (Text::JobsTitle, solution_view(scene, jobs)),
+    };
+    html! {
+        <section class="jobs" id="stage" data-testid="jobs-view" aria-label={scene.translate(title)} tabindex="-1">
+            <stylesheet::Stylesheet text={include_str!("style.css")} />
+            { content }
+        </section>
+    }
+}
+
+fn solution_view(scene: &Scene, jobs: &JobTable) -> Html {
+    let (set, row_indices) = jobs.job_set();
+    let methods = SchedulingMethod::ALL
+        .into_iter()
+        .filter(|method| method.closest_discipline().applies_to(&set.jobs));
+    let conflict = |method| set.conflict(method, scene.ui.lang);
+    let solve =
+        |method| if conflict(method).is_some() { None } else { set.solve(method).ok().flatten() };
+    let solutions: Vec<_> = methods.map(|method| (method, solve(method))).collect();
+    let chosen = solutions
+        .iter()
+        .find(|(method, _)| *method == jobs.method)
+        .and_then(|(_, solution)| solution.as_ref());
+
+    let end = solutions
+        .iter()
+        .filter_map(|(_, solution)| Some(solution.as_ref()?.schedule.end()))
+        .max()
+        .unwrap_or_default();
+    let axis = Axis::new(set.first_arrival(), end);
+
+    html! {
+        <>
+            { overview::overview(scene, &set, &row_indices, &solutions, jobs.method) }
+            <div class="jobs-given">
+                { grid::grid(scene, jobs) }
+                { settings::settings(scene, jobs, &set, &SchedulingMethod::ALL) }
+                { action_buttons(scene, jobs) }
+            </div>
+            if set.jobs.is_empty() {
+                <p class="jobs-none soft">{ scene.translate(Text::JobsNone) }</p>
+            } else {
+                <div class="jobs-found">
+                    if let Some(solution) = chosen {
+                        { chart::chart(scene, &set, jobs.method, &row_indices, solution, &axis) }
+                        { chart::totals(scene, &set, solution) }
+                        { chart::formulas(scene, &set) }
+                    } else {
+                        <p class="jobs-none" role="status" data-testid="jobs-conflict">{ conflict(jobs.method).unwrap_or(scene.translate(Text::JobsTooManyTurns)) }</p>
+                    }
+                    { comparison_table(scene, jobs, &set, &row_indices, &solutions, &axis) }
+                </div>
+            }
+        </>
+    }
+}
+
+fn action_buttons(scene: &Scene, jobs: &JobTable) -> Html {
+    let button = |key: &'static str, label: Text, command: Command| {
+        html! { <button class="plain boxed" data-testid={key} onclick={scene.command_callback(command)}>{ scene.translate(label) }</button> }
+    };
+    let link = |key: &'static str, label: Text, url: String| {
+        html! { <a data-testid={key} href={url} target="_blank">{ scene.translate(label) }</a> }
+    };
+    // Practice begins with seed 1 and without I/O.
+    html! {
+        <div class="jobs-files">
+            { button("jobs-link", Text::JobsLink, Command::Share) }
+            { button("jobs-picture", Text::JobsPicture, Command::ToggleDialog(state::Dialog::Export)) }
+            { button("jobs-copy", Text::JobsCopy, Command::to_mode(JobsRequest::Copy)) }
+            <button class="plain boxed" data-testid="jobs-watch" onclick={scene.command_callback(Command::to_mode(JobsRequest::Close))}>
+                { icon("play") }{ scene.translate(Text::JobsWatch) }</button>
+            { button("jobs-practice", Text::PracticeBegin, Command::to_mode(JobsRequest::Practice(PracticeRequest::Begin(1, false)))) }
+            { restore_button(scene, jobs) }
+            { link("jobs-homework", Text::JobsHomework, homework_url(scene.ui.lang, jobs)) }
+            { link("jobs-timestamps", Text::JobsTimestamps, section_url(SiteSection::Homework, scene.ui.lang, "events.html")) }
+        </div>
+    }
+}
+
+fn section_url(section: SiteSection, lang: Lang, file: &str) -> String {
+    format!("../{}", section.relative_url(lang).replace("index.html", file))
+}
+
+/// Returns the URL of the teachers' homework page with this table filled in. See
+/// `static/teach/homework.js`.
+fn homework_url(lang: Lang, jobs: &JobTable) -> String {
+    let rows: Vec<_> = table::job_set_rows(&jobs.job_set().0)
+        .iter()
+        .map(|row| row.join("\t").trim_end().to_owned())
+        .collect();
+    let rows: String = rows.join("\n").bytes().map(|byte| format!("%{byte:02X}")).collect();
+    let page = section_url(SiteSection::Guide, lang, "homework.html");
+    let Settings {
+        rules: SchedulingRules { quantum, arrival_first, larger_first },
+        next_burst,
+        preempted_to_back,
+        cpus,
+        memory_limit,
+        admission,
+        ..
+    } = jobs.settings;
+    let policy = jobs.method.key();
+    let quantum = format_micros(quantum.0);
+    let switch = format_micros(jobs.settings.context_switch.0);
+    let levels = FeedbackLevel::format_all(&jobs.settings.levels).replace(' ', "+");
+    format!(
+        "{page}#table={rows}&policies={policy}&quantum={quantum}&preemptedFirst={}&largerFirst={larger_first}\
+         &contextSwitch={switch}&nextBurst={next_burst}&preemptedToBack={preempted_to_back}&levels={levels}\
+         &cpus={cpus}&memoryLimit={}&admission={}",
+        !arrival_first,
+        memory_limit.map(|limit| limit.to_string()).unwrap_or_default(),
+        admission.key()
+    )
+}
+
+/// Renders a row for each discipline, with its schedule as a strip and its averages. Clicking a row
+/// shows its full chart.
+fn comparison_table(
+    scene: &Scene,
+    jobs: &JobTable,
+    set: &JobSet,
+    row_indices: &[usize],
+    solutions: &[(SchedulingMethod, Option<Solution>)],
+    axis: &Axis,
+) -> Html {
+    let mean_waiting = |solution: &Solution| solution.schedule.mean(|job| job.waiting);
+    let min_waiting = solutions
+        .iter()
+        .filter_map(|(_, solution)| solution.as_ref().map(mean_waiting))
+        .fold(f64::MAX, f64::min);
+
+    let row = |(method, solution): &(SchedulingMethod, Option<Solution>)| {
+        let [name, full_name] = short_and_full_name(*method);
+        let current = *method == jobs.method;
+        let schedule = solution.as_ref().map(|solution| &solution.schedule);
+        let mean = |metric: Metric| {
+            schedule.map_or(NO_VALUE.to_owned(), |schedule| metric.format_mean(set, schedule))
+        };
+        let best =
+            solution.as_ref().is_some_and(|solution| mean_waiting(solution) <= min_waiting + 1e-9);
+        let choose = scene.command_callback(Command::to_mode(JobsRequest::ChooseMethod(*method)));
+        let key = method.key();
+        html! {
+            <tr {key} class={classes!(current.then_some("chosen"), best.then_some("least"))} data-testid={format!("jobs-{key}")}>
+                <th scope="row">
+                    <button class="link" aria-pressed={current.to_string()} title={scene.translate(full_name)} onclick={choose.clone()}>{ scene.translate(name) }</button>
+                    <small>{ setting_summary(scene.ui.lang, *method, &jobs.settings) }</small>
+                </th>
+                <td class="jobs-strip" onclick={choose}>
+                    if let Some(solution) = solution {
+                        { for solution.bars_by_cpu().iter().map(|bars| chart::strip(set, row_indices, bars, axis)) }
+                    } else if *method == SchedulingMethod::Multilevel {
+                        <small>{ set.conflict(*method, scene.ui.lang) }</small>
+                    }
+                </td>
+                <td data-label={scene.translate(Text::JobsEnd)}>{ schedule.map(|schedule| format_micros(schedule.end().0)) }</td>
+                { chart::metric_cells(scene, &mean, None) }
+            </tr>
+        }
+    };
+
+    html! {
+        <table class="jobs-table jobs-compare">
+            <caption><strong>{ scene.translate(Text::JobsCompare) }</strong><span class="soft">{ scene.translate(Text::JobsCompareHint) }</span></caption>
+            { chart::table_head(scene, set, None) }
+            <tbody>{ for solutions.iter().map(row) }</tbody>
+        </table>
+    }
+}
+
+/// Returns the error message for an invalid cell.
+fn cell_error_message(lang: Lang, fault: CellError) -> &'static str {
+    lang.translate(match fault {
+        CellError::NoNumber => Text::JobsInvalidNumber,
+        CellError::NoBurst => Text::JobsNoBurst,
+        CellError::NotWhole => Text::JobsNotWhole,
+        CellError::TooEarly => Text::JobsDeadlineTooEarly,
+    })
+}
+
+/// Returns the results as tab-separated text for spreadsheets and documents: a row for each job,
+/// and the averages.
+pub fn results_tsv(lang: Lang, jobs: &JobTable) -> Option<String> {
+    let (set, _) = jobs.job_set();
+    if set.conflict(jobs.method, lang).is_some() {
+        return None;
+    }
+    let schedule = set.solve(jobs.method).ok()??.schedule;
+    let line = |start: String, cell: &dyn Fn(Metric) -> String| {
+        format!("{start}\t{}", Metric::ALL.map(cell).join("\t"))
+    };
+    let head = [Text::JobsJob, Text::JobsArrival, Text::JobsBurst, Text::JobsEnd]
+        .map(|text| lang.translate(text));
+    let mut lines = vec![line(head.join("\t"), &|metric| lang.translate(metric.name()).to_owned())];
+    for (job, times) in set.jobs.iter().zip(&schedule.times) {
+        let values = [job.arrival.0, job.burst.0, times.end.0].map(format_micros).join("\t");
+        lines.push(line(format!("{}\t{values}", job.name), &|metric| {
+            metric.format_value(job, times)
+        }));
+    }
+    let average = format!("{}\t\t\t", lang.translate(Text::JobsAverage));
+    lines.push(line(average, &|metric| metric.format_mean(&set, &schedule)));
+    Some(lines.join("\n"))
+}

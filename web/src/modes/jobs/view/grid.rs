@@ -1,0 +1,146 @@
+//! The input grid for typed or pasted jobs.
+
+use super::cell_error_message;
+use crate::browser;
+use crate::modes::jobs::state::{JobTable, JobsRequest};
+use crate::state::{Command, Scene, filter_callback};
+use crate::widgets::icons::icon;
+use switchyard_api::jobs::table::{self, Column, Row};
+use switchyard_api::jobs::{JOBS_MAX, SchedulingMethod};
+use switchyard_view::text::Text;
+use web_sys::{ClipboardEvent, HtmlInputElement};
+use yew::{Callback, Event, Html, InputEvent, KeyboardEvent, TargetCast, classes, html};
+
+pub(super) fn column_label(column: Column, method: SchedulingMethod) -> Text {
+    match column {
+        Column::Name => Text::JobsJob,
+        Column::Arrival => Text::JobsArrival,
+        Column::Burst => Text::JobsBurst,
+        Column::Priority if method == SchedulingMethod::Multilevel => Text::JobsLevel,
+        Column::Priority => Text::JobsPriority,
+        Column::Deadline => Text::JobsDeadline,
+    }
+}
+
+fn cell_id(row_index: usize, column: Column) -> String {
+    format!("job-{row_index}-{}", column.index())
+}
+
+/// Renders the editable table, with an empty row at its end for the next job.
+pub(super) fn grid(scene: &Scene, jobs: &JobTable) -> Html {
+    let cell_errors = table::parse_jobs_with_io(&jobs.rows).0.faults;
+    let rows = jobs.rows.len() + usize::from(jobs.rows.len() < JOBS_MAX);
+    let empty = Row::default();
+
+    let cell = |row_index: usize, column: Column, text: &str| {
+        let error = cell_errors
+            .iter()
+            .find(|(row, other, _)| (*row, *other) == (row_index, column))
+            .map(|(.., error)| *error);
+        let error_message = error.map(|error| cell_error_message(scene.ui.lang, error));
+        let name = scene.translate_with(
+            Text::JobsCell,
+            &[scene.translate(column_label(column, jobs.method)), &(row_index + 1).to_string()],
+        );
+        let placeholder = (column == Column::Name).then(|| format!("P{}", row_index + 1));
+        let oninput = filter_callback(&scene.emit, move |event: InputEvent| {
+            let text = event.target_dyn_into::<HtmlInputElement>()?.value();
+            Some(Command::to_mode(JobsRequest::SetCell(row_index, column, text)))
+        });
+        html! {
+            <td key={column.index()} class={classes!(error_message.map(|_| "bad"))}>
+                <input type="text" id={cell_id(row_index, column)} data-testid={cell_id(row_index, column)} autocomplete="off" spellcheck="false"
+                    inputmode={if [Column::Name, Column::Burst].contains(&column) { "text" } else { "decimal" }} {placeholder} aria-label={name}
+                    aria-invalid={error_message.is_some().to_string()} title={error_message} value={text.to_owned()} {oninput}
+                    onpaste={paste(scene, row_index)} onkeydown={column_keys(row_index, column, rows)} />
+            </td>
+        }
+    };
+
+    let row = |row_index: usize| {
+        let row = jobs.rows.get(row_index).unwrap_or(&empty);
+        let remove = scene.translate_with(Text::JobsRemove, &[&(row_index + 1).to_string()]);
+        html! {
+            <tr key={row_index}>
+                { for Column::ALL.map(|column| cell(row_index, column, &row[column.index()])) }
+                <td class="jobs-go">
+                    if row_index < jobs.rows.len() {
+                        <button class="plain square" title={remove.clone()} aria-label={remove} data-testid={format!("job-{row_index}-remove")}
+                            onclick={scene.command_callback(Command::to_mode(JobsRequest::Remove(row_index)))}>{ icon("close") }</button>
+                    }
+                </td>
+            </tr>
+        }
+    };
+
+    let first_error = cell_errors.first().map(|(row_index, column, error)| {
+        let cell_name = scene.translate_with(
+            Text::JobsCell,
+            &[scene.translate(column_label(*column, jobs.method)), &(row_index + 1).to_string()],
+        );
+        format!("{cell_name}: {}", cell_error_message(scene.ui.lang, *error))
+    });
+
+    html! {
+        <>
+            <table class="jobs-grid" data-io={jobs.rows.iter().any(|row| row[Column::Burst.index()].contains(['(', '（'])).then_some("")}>
+                <thead><tr>
+                    { for Column::ALL.map(|column| html! { <th key={column.index()} scope="col">{ scene.translate(column_label(column, jobs.method)) }</th> }) }
+                    <td></td>
+                </tr></thead>
+                <tbody>{ for (0..rows).map(row) }</tbody>
+            </table>
+            <p class={classes!("jobs-hint", first_error.as_ref().map(|_| "bad"))} role="status" data-testid="jobs-hint">
+                { first_error.unwrap_or_else(|| scene.translate(Text::JobsPasteHint).to_owned()) }
+                if !jobs.rows.is_empty() {
+                    <button class="link" data-testid="jobs-clear" onclick={scene.command_callback(Command::to_mode(JobsRequest::Clear))}>{ scene.translate(Text::JobsClear) }</button>
+                }
+            </p>
+        </>
+    }
+}
+
+/// Returns a paste handler that fills the table from `row_index` on. A single value or a single
+/// list of bursts is left to the browser's default handling.
+fn paste(scene: &Scene, row_index: usize) -> Callback<Event> {
+    let emit = scene.emit.clone();
+    Callback::from(move |event: Event| {
+        let text = event.clipboard_text().unwrap_or_default();
+        let is_list = !text.contains(['\n', '\t'])
+            && text.trim_start().starts_with(|first: char| first.is_ascii_digit() || first == '(')
+            && text.contains(')');
+        if !is_list
+            && text.trim().contains(['\n', '\t', ' ', ';', '|'])
+            && !table::split_pasted_rows(&text).is_empty()
+        {
+            event.prevent_default();
+            emit.emit(Command::to_mode(JobsRequest::Paste(row_index, text)));
+        }
+    })
+}
+
+/// Access to the clipboard text of a paste event.
+trait PasteEventExt {
+    fn clipboard_text(&self) -> Option<String>;
+}
+
+impl PasteEventExt for Event {
+    fn clipboard_text(&self) -> Option<String> {
+        use wasm_bindgen::JsCast;
+        self.dyn_ref::<ClipboardEvent>()?.clipboard_data()?.get_data("text/plain").ok()
+    }
+}
+
+/// Returns a key handler that moves the focus up and down a column with Enter and the arrow keys,
+/// as in a spreadsheet.
+fn column_keys(row_index: usize, column: Column, rows: usize) -> Callback<KeyboardEvent> {
+    Callback::from(move |event: KeyboardEvent| {
+        let to = match event.key().as_str() {
+            "Enter" | "ArrowDown" => (row_index + 1).min(rows - 1),
+            "ArrowUp" => row_index.saturating_sub(1),
+            _ => return,
+        };
+        event.prevent_default();
+        browser::focus(&cell_id(to, column));
+    })
+}

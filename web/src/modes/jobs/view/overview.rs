@@ -1,0 +1,56 @@
+//! The top of the job table: the choice of the scheduling method, and its Gantt chart across the
+//! whole page.
+
+use super::{chart, short_and_full_name};
+use crate::modes::jobs::state::{JobsRequest, RESUME_PERIODIC};
+use crate::state::{Command, Scene, filter_callback};
+use crate::widgets::setting::select;
+use switchyard_api::jobs::{JobSet, SchedulingMethod, Solution};
+use switchyard_view::text::Text;
+use yew::{Html, html};
+
+/// Renders a button for each method in `solutions`, and the chart of the `chosen` one. A phone has
+/// a menu instead of the buttons.
+pub(super) fn overview(
+    scene: &Scene,
+    set: &JobSet,
+    row_indices: &[usize],
+    solutions: &[(SchedulingMethod, Option<Solution>)],
+    chosen: SchedulingMethod,
+) -> Html {
+    let choose = |method| Command::to_mode(JobsRequest::ChooseMethod(method));
+    let button = |(method, _): &(SchedulingMethod, _)| {
+        let [name, full_name] = short_and_full_name(*method).map(|text| scene.translate(text));
+        html! {
+            <button class="plain boxed" data-testid={format!("jobs-choose-{}", method.key())} aria-pressed={(*method == chosen).to_string()}
+                title={full_name} onclick={scene.command_callback(choose(*method))}>{ name }</button>
+        }
+    };
+    let options: Vec<_> = solutions
+        .iter()
+        .map(|(method, _)| (method.key(), scene.translate(short_and_full_name(*method)[0])))
+        .collect();
+    let on_change = filter_callback(&scene.emit, move |key: String| {
+        SchedulingMethod::ALL.into_iter().find(|method| method.key() == key).map(choose)
+    });
+
+    let solution = solutions.iter().find(|(method, _)| *method == chosen);
+    let open_periodic =
+        Command::to_mode(JobsRequest::SetPeriodic(Some(RESUME_PERIODIC.to_owned())));
+    let label = scene.translate(Text::JobsMethod);
+    html! {
+        <div class="jobs-overview">
+            <div class="jobs-heading">
+                <h2>{ scene.translate(Text::JobsTitle) }</h2>
+                <button class="link" data-testid="jobs-periodic" onclick={scene.command_callback(open_periodic)}>{ scene.translate(Text::JobsPeriodic) }</button>
+            </div>
+            <div class="jobs-methods" role="group" aria-label={label}>{ for solutions.iter().map(button) }</div>
+            <label><span class="unseen">{ label }</span>{ select("jobs-method", &options, chosen.key(), "", &on_change) }</label>
+            <div class="jobs-gantt" data-testid="jobs-gantt">
+                if let Some((_, Some(solution))) = solution {
+                    { chart::wide_strips(scene, set, row_indices, solution) }
+                }
+            </div>
+        </div>
+    }
+}

@@ -1,0 +1,121 @@
+//! Controls for the scheduling conventions on which textbooks differ, such as tie-breaking.
+
+use super::short_and_full_name;
+use crate::modes::jobs::state::{JobTable, JobsRequest, SettingField};
+use crate::state::{Command, Scene, filter_callback};
+use crate::widgets::setting::select;
+use switchyard_api::jobs::{Discipline, JobSet, SchedulingMethod};
+use switchyard_api::scenario::AdmissionOrder;
+use switchyard_view::text::Text;
+use web_sys::HtmlInputElement;
+use yew::{Html, InputEvent, TargetCast, html};
+
+/// Renders the settings that affect the jobs in `set` under any of `methods`. `scene` holds the
+/// page's state and receives its commands.
+pub(super) fn settings(
+    scene: &Scene,
+    jobs: &JobTable,
+    set: &JobSet,
+    methods: &[SchedulingMethod],
+) -> Html {
+    let has = |discipline| {
+        methods.contains(&SchedulingMethod::Basic(discipline)) && discipline.applies_to(&set.jobs)
+    };
+    let settings = &jobs.settings;
+    let has_fixed_levels = methods.contains(&SchedulingMethod::Multilevel);
+
+    html! {
+        <div class="jobs-rules">
+            if has(Discipline::RoundRobin) {
+                { field(scene, jobs, SettingField::Quantum) }
+            }
+            if has(Discipline::RoundRobin) || has_fixed_levels {
+                { chooser(scene, "jobs-ties", [Text::JobsTies, Text::JobsTiesBefore, Text::JobsTiesAfter], !settings.rules.arrival_first,
+                    |after| JobsRequest::ArrivalFirst(!after)) }
+            }
+            if has(Discipline::Priority) || has(Discipline::PreemptivePriority) || settings.admits_by_priority() {
+                { chooser(scene, "jobs-larger", [Text::JobsPriorityDirection, Text::JobsSmaller, Text::JobsLarger], settings.rules.larger_first,
+                    JobsRequest::LargerPriorityFirst) }
+            }
+            if has_fixed_levels || methods.contains(&SchedulingMethod::Feedback) {
+                { field(scene, jobs, SettingField::Levels) }
+                { chooser(scene, "jobs-back", [Text::JobsPreempted, Text::JobsKeepsPlace, Text::JobsGoesBack], settings.preempted_to_back,
+                    JobsRequest::PreemptedToBack) }
+            }
+            if set.has_io() && (has(Discipline::Sjf) || has(Discipline::Srtf)) {
+                { chooser(scene, "jobs-burst", [Text::JobsSjfBasis, Text::JobsByWholeJob, Text::JobsByNextBurst], settings.next_burst,
+                    JobsRequest::NextBurst) }
+            }
+            { field(scene, jobs, SettingField::ContextSwitch) }
+            { field(scene, jobs, SettingField::Cpus) }
+            { field(scene, jobs, SettingField::MemoryLimit) }
+            if settings.memory_limit.is_some() {
+                { admission_chooser(scene, settings.admission) }
+            }
+            <p class="soft">{ scene.translate(Text::JobsTieBreakNote) }if set.has_io() { { " " }{ scene.translate(Text::JobsIoRules) } }</p>
+        </div>
+    }
+}
+
+fn field(scene: &Scene, jobs: &JobTable, field: SettingField) -> Html {
+    let (id, label, error_text) = match field {
+        SettingField::Quantum => ("jobs-quantum", Text::JobsQuantum, Text::JobsInvalidNumber),
+        SettingField::Levels => ("jobs-levels", Text::JobsLevels, Text::JobsInvalidLevels),
+        SettingField::Cpus => ("jobs-cpus", Text::JobsCpus, Text::JobsInvalidCpus),
+        SettingField::MemoryLimit => {
+            ("jobs-memory", Text::JobsMemoryLimit, Text::JobsInvalidMemoryLimit)
+        }
+        SettingField::ContextSwitch => {
+            ("jobs-switch", Text::JobsContextSwitch, Text::JobsInvalidNumber)
+        }
+    };
+    let oninput = filter_callback(&scene.emit, move |event: InputEvent| {
+        Some(Command::to_mode(JobsRequest::Set(
+            field,
+            event.target_dyn_into::<HtmlInputElement>()?.value(),
+        )))
+    });
+    let text = &jobs.setting_texts[field as usize];
+    let is_invalid = field.parse_into(text, &mut jobs.settings.clone()).is_none();
+    html! {
+        <label class="jobs-rule">
+            <span>{ scene.translate(label) }</span>
+            <input type="text" inputmode={if field == SettingField::Levels { "text" } else { "decimal" }} autocomplete="off" data-testid={id}
+                aria-invalid={is_invalid.to_string()} value={text.clone()} {oninput} />
+            if is_invalid { <small class="bad">{ scene.translate(error_text) }</small> }
+        </label>
+    }
+}
+
+/// Renders a labelled `<select>` with two options.
+fn chooser(
+    scene: &Scene,
+    id: &'static str,
+    [label, first_option, second_option]: [Text; 3],
+    is_second: bool,
+    request: fn(bool) -> JobsRequest,
+) -> Html {
+    let options = [("0", scene.translate(first_option)), ("1", scene.translate(second_option))];
+    let on_change = scene.emit.reform(move |key: String| Command::to_mode(request(key == "1")));
+    labelled(scene, label, select(id, &options, if is_second { "1" } else { "0" }, "", &on_change))
+}
+
+fn admission_chooser(scene: &Scene, chosen: AdmissionOrder) -> Html {
+    let option = |order: &AdmissionOrder| {
+        let [name, _] = short_and_full_name(SchedulingMethod::from_admission(*order));
+        (order.key(), scene.translate(name))
+    };
+    let options: Vec<_> = AdmissionOrder::ALL.iter().map(option).collect();
+    let on_change = filter_callback(&scene.emit, |key: String| {
+        AdmissionOrder::from_key(&key).map(JobsRequest::Admission).map(Command::to_mode)
+    });
+    labelled(
+        scene,
+        Text::JobsAdmission,
+        select("jobs-admission", &options, chosen.key(), "", &on_change),
+    )
+}
+
+fn labelled(scene: &Scene, label: Text, control: Html) -> Html {
+    html! { <label class="jobs-rule"><span>{ scene.translate(label) }</span>{ control }</label> }
+}

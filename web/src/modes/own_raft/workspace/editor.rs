@@ -1,0 +1,198 @@
+//! The card with the code, the task and the rules, and with the fields of the selected step.
+
+use super::verdict::{SENTENCE_CHARS_MAX, cited_rule};
+use super::{Action, Button, Msg, Status, Tab, Workspace, task};
+use crate::shell::files::take_picked_files;
+use crate::widgets::code::{CodeField, LineMark};
+use crate::widgets::icons::icon;
+use std::rc::Rc;
+use switchyard_own_raft::Rule;
+use switchyard_text::truncate_with_ellipsis;
+use switchyard_view::own_raft::{RaftAddress, field_rows};
+use switchyard_view::script::tokens::Syntax;
+use switchyard_view::text::Text;
+use yew::{Event, Html, html};
+
+impl Workspace {
+    pub(super) fn editor(&self) -> Html {
+        let tab = |name, label, tab| {
+            let button = Button::new(name, "raft-tab").pressed(tab == self.tab);
+            self.button(button, Html::from(label), Some(Action::ShowTab(tab)))
+        };
+        let tabs = [
+            tab("tab-code", "raft.js", Tab::Code),
+            tab("tab-task", self.translate(Text::OwnRaftTask), Tab::Task),
+            tab("tab-rules", self.translate(Text::OwnRaftRules), Tab::Rules),
+        ];
+        let is_stored = self.draft.as_ref().is_some_and(|draft| draft.is_stored());
+        let onchange =
+            self.link.callback(|event: Event| Msg::Picked(take_picked_files(&event).pop()));
+
+        html! {
+            <div class="raft-editor">
+                <header>
+                    { for tabs }
+                    <small data-testid="raft-saved">{ if is_stored { self.translate(Text::OwnRaftSaved) } else { "" } }</small>
+                    <>{ for self.tools() }</>
+                    <input type="file" id="raft-file" data-testid="raft-file" hidden=true accept=".js,.mjs,.txt" {onchange} />
+                </header>
+                { self.editor_notice() }
+                // The field stays while it is hidden, so that it keeps its history of edits.
+                <div class="raft-code" hidden={self.tab != Tab::Code}>{ self.code_field() }</div>
+                // An absent child would shift the others, and so replace the focused field.
+                { self.text_tab().unwrap_or_default() }
+                { self.step_fields().unwrap_or_default() }
+            </div>
+        }
+    }
+
+    fn tools(&self) -> Vec<Html> {
+        let tool = |name, icon_name, label, action: Option<Action>| {
+            self.button(
+                Button::new(name, "plain square").labelled(self.translate(label)),
+                icon(icon_name),
+                action,
+            )
+        };
+        let mut tools = Vec::new();
+        if let Some(draft) = &self.draft {
+            let restore = draft.has_earlier().then_some(Action::RestoreEarlier);
+            let start_over = (!draft.is_starter()).then_some(Action::StartOver);
+            tools.push(tool("restore", "undo", Text::OwnRaftRestore, restore));
+            tools.push(tool("start-over", "start", Text::OwnRaftStartOver, start_over));
+            tools.push(tool("open", "open", Text::OwnRaftOpen, Some(Action::Browse)));
+        }
+        if self.source().is_some() {
+            tools.push(tool("download", "download", Text::OwnRaftDownload, Some(Action::Download)));
+        }
+        tools
+    }
+
+    /// Renders the line above the code, which says what matters most about it.
+    fn editor_notice(&self) -> Html {
+        let mut buttons = Vec::new();
+        let mut offer = |name, label, action| {
+            buttons.push(self.text_button(name, "link", self.translate(label), Some(action)));
+        };
+
+        let is_unsaved = self.draft.as_ref().is_some_and(|draft| draft.is_unsaved());
+        let text = if is_unsaved {
+            self.translate(Text::OwnRaftUnsaved)
+        } else if self.was_replaced && self.draft.as_ref().is_some_and(|draft| draft.has_earlier())
+        {
+            offer("undo", Text::OwnRaftRestore, Action::RestoreEarlier);
+            self.translate(Text::OwnRaftReplaced)
+        } else if let Some(exercise) = &self.exercise {
+            let label = if self.shows_hint { Text::OwnRaftHideHint } else { Text::OwnRaftShowHint };
+            offer("hint", label, Action::ShowHint);
+            (if self.shows_hint { &exercise.hint } else { &exercise.title }).get(self.lang)
+        } else if matches!(self.address, RaftAddress::Link(_)) {
+            if self.link_source.is_some() {
+                offer("adopt", Text::OwnRaftAdopt, Action::AdoptLink);
+            }
+            offer("draft", Text::OwnRaftMyDraft, Action::OpenDraft);
+            match self.link_source {
+                Some(_) => self.translate(Text::OwnRaftFromLink),
+                None => self.translate(Text::OwnRaftNoSource),
+            }
+        } else {
+            ""
+        };
+
+        html! {
+            <div class={if is_unsaved { "raft-notice bad" } else { "raft-notice" }} data-testid="raft-notice">
+                <p role="status">{ text }</p><>{ for buttons }</>
+            </div>
+        }
+    }
+
+    fn code_field(&self) -> Option<Html> {
+        let source = Rc::clone(self.source()?);
+        let is_marked = !self.is_edited() && self.tab == Tab::Code;
+        let mark = if is_marked { self.line_mark() } else { None };
+        Some(html! {
+            <CodeField {source} syntax={Syntax::JavaScript} {mark} is_read_only={self.draft.is_none()} lang={self.lang} ontry={self.link.callback(Msg::Edited)} />
+        })
+    }
+
+    fn line_mark(&self) -> Option<LineMark> {
+        let (line, note, caller) = match &self.status {
+            Status::Problem(_, reason, line) => ((*line)?, reason, None),
+            Status::Shown(playback) => {
+                let line = playback.failure()?.line.as_ref()?;
+                (line.number, &line.note, line.callers.first())
+            }
+            _ => return None,
+        };
+
+        // A helper that sets a timer or saves is often right, and the mistake is in calling it.
+        let mut sentences = vec![truncate_with_ellipsis(note.get(self.lang), SENTENCE_CHARS_MAX)];
+        sentences.extend(caller.map(|line| self.numbered(Text::OwnRaftCaller, *line as usize)));
+        Some(LineMark { line, note: self.lang.join_sentences(sentences) })
+    }
+
+    fn text_tab(&self) -> Option<Html> {
+        let (label, blocks) = match (self.tab, &self.task) {
+            (Tab::Code, _) => return None,
+            (Tab::Task, Some(Ok(text))) => (Text::OwnRaftTask, task::render(text, self.stage)),
+            (Tab::Task, Some(Err(message))) => (Text::OwnRaftTask, task::render_blocks(message)),
+            (Tab::Task, None) => (Text::OwnRaftTask, Vec::new()),
+            (Tab::Rules, _) => (Text::OwnRaftRules, task::render_blocks(&self.rules())),
+        };
+        let label = self.translate(label);
+        Some(html! {
+            <section key={label} class="raft-text" data-testid="raft-text" tabindex="0" aria-label={label}>{ for blocks }{ self.lesson_link() }</section>
+        })
+    }
+
+    /// Returns the rules up to the selected stage in the markup of the task, the newest first.
+    fn rules(&self) -> String {
+        let mut text = self.translate(Text::OwnRaftRulesIntro).to_owned();
+        for stage in
+            switchyard_own_raft::Stage::ALL.into_iter().rev().filter(|it| *it <= self.stage)
+        {
+            text += &format!("\n\n## {} {}\n", stage.number(), stage.title(self.lang));
+            for rule in Rule::ALL.iter().filter(|rule| rule.stage() == stage) {
+                text += &format!("\n- {}", cited_rule(*rule, self.lang));
+            }
+        }
+        text
+    }
+
+    /// Renders the fields of the selected step. In a free run that is the selected node's last one.
+    fn step_fields(&self) -> Option<Html> {
+        if self.tab != Tab::Code {
+            return None;
+        }
+        let playback = self.playback()?;
+        let (run, failure) = (playback.run(), playback.failure_at_step());
+        let steps = &run.steps[..playback.step()];
+        let node = match steps.last() {
+            Some(event) if playback.free.is_none() || failure.is_some() => event.node,
+            _ => self.selected_node,
+        };
+        let step = steps.iter().rposition(|event| event.node == node).map_or(0, |index| index + 1);
+
+        let name = truncate_with_ellipsis(run.nodes.get(node)?, 20);
+        let title = match step {
+            0 => self.lang.translate_with(Text::OwnRaftStartOf, &[&name]),
+            _ => self.lang.translate_with(Text::OwnRaftStepOn, &[&step.to_string(), &name]),
+        };
+        let wrong_field =
+            failure.filter(|it| it.node == Some(node)).and_then(|it| it.field.as_deref());
+        let mut rows = Vec::new();
+        for row in field_rows(run, (node, step), wrong_field, self.shows_all_fields, self.lang) {
+            rows.push(html! { <div><dt>{ row.label }</dt><dd class={row.is_wrong.then_some("bad")}>{ row.value }</dd></div> });
+        }
+
+        let toggle =
+            if self.shows_all_fields { Text::OwnRaftChangedFields } else { Text::OwnRaftAllFields };
+        Some(html! {
+            <section class="raft-fields" data-testid="raft-fields" tabindex="0" aria-labelledby="raft-step-title">
+                <h3 id="raft-step-title">{ title }</h3>
+                { self.text_button("all-fields", "link", self.translate(toggle), Some(Action::ToggleAllFields)) }
+                <dl translate="no">{ for rows }</dl>
+            </section>
+        })
+    }
+}

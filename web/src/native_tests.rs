@@ -1,0 +1,24 @@
+//! Tests that play the whole page without a browser.
+//!
+//! | module | what it is |
+//! | --- | --- |
+//! | `browser` | a model of a browser, which performs the page's effects |
+//! | `commands`, `work`, `random` | random commands; the user's work, and the ways back to it; sequences of both |
+//! | `watching` | helpers that move through a run and read what the page shows |
+//! | the others | examples, by subject |
+
+mod browser;
+mod commands;
+mod work;
+mod watching;
+
+mod random;
+mod keeping_work;
+mod addresses;
+mod small_program;
+mod waiting_requests;
+mod links;
+mod saved_runs;
+mod invalid_files;
+mod playback;
+mod figures;

@@ -1,0 +1,154 @@
+//! Tests of opening an address, and of writing the state into it.
+
+use super::browser::Browser;
+use crate::modes::jobs::{JobsRequest, PracticeRequest, SettingField};
+use crate::state::cluster::{ClusterDump, DumpSource};
+use crate::state::{Command, Dialog, Layout};
+use switchyard_api::clock::Time;
+use switchyard_api::scenario::Input;
+use switchyard_view::own_raft::RaftAddress;
+
+#[test]
+fn an_address_opens_the_same_in_a_new_tab_and_in_an_open_page() {
+    let cases = [
+        ("convoy-fcfs", "", None),
+        ("scenario=leader-crash", "", None),
+        ("story=zab&step=2", "story", None),
+        ("game=2&student=ada", "game", Some("ada")),
+        ("exercise=queues&student=ada", "", Some("ada")),
+        ("exercise=design-headroom&student=bo", "brief", Some("bo")),
+        ("exercise=write-shortest", "script", None),
+        ("write=balance", "script", None),
+        ("practice=rr", "jobs", None),
+        ("raft=2&student=ada", "own-raft", None),
+        ("cluster", "cluster", None),
+    ];
+    for (fragment, mode, student) in cases {
+        let url = format!("play/#{fragment}");
+        let new_tab = Browser::open(&url);
+        let mut open_page = Browser::open("play/");
+        open_page.follow(&url);
+        open_page.wait();
+
+        for browser in [&new_tab, &open_page] {
+            let ui = browser.ui();
+            assert_eq!((ui.mode.key, &ui.banner), (mode, &None), "{fragment}");
+            let exercise_student = ui.exercise.as_ref().and_then(|it| it.assignment.student());
+            assert_eq!(exercise_student, student, "{fragment}");
+        }
+        assert_eq!(new_tab.config(), open_page.config(), "{fragment}");
+        assert_eq!(open_page.tab().history.len(), 2, "{fragment}");
+    }
+}
+
+#[test]
+fn a_new_tab_has_nothing_to_undo() {
+    for url in ["play/#convoy-fcfs", "play/?exercise=queues", "play/#jobs"] {
+        let mut browser = Browser::open(url);
+        let config = browser.config();
+        browser.send(Command::Undo);
+        assert_eq!(browser.config(), config, "{url}");
+    }
+}
+
+#[test]
+fn a_damaged_link_leaves_the_run_and_gives_the_address_back() {
+    let mut browser = Browser::open("play/#convoy-fcfs");
+    let config = browser.config();
+    browser.follow("play/#v2.1.damaged");
+    browser.wait();
+    assert!(browser.ui().banner.is_some());
+    assert_eq!(browser.config(), config);
+    assert_eq!(Browser::open(browser.url()).config(), config);
+}
+
+#[test]
+fn a_scenario_that_merely_plays_keeps_its_name_until_the_user_acts() {
+    let mut browser = Browser::open("play/");
+    browser.choose("leader-crash");
+    browser.animate(5);
+    browser.wait();
+    assert_eq!(browser.fragment(), "leader-crash");
+
+    browser.send(Command::ApplyInput(Input::Crash("n1".to_owned())));
+    browser.wait();
+    assert!(browser.common().player.is_playing());
+    assert_eq!(Browser::open(browser.url()).config(), browser.config());
+}
+
+#[test]
+fn back_from_a_raft_or_a_cluster_returns_to_the_mode_behind_it_with_its_undo() {
+    let covers = [
+        Command::OwnRaft(RaftAddress::Draft(None)),
+        Command::Cluster(ClusterDump::new(DumpSource::Example)),
+    ];
+    for cover in covers {
+        let mut browser = Browser::open("play/");
+        browser.send(Command::OpenBuilder(Some(0)));
+        browser.send(cover);
+        assert!(browser.ui().mode.hides_run);
+        browser.go(-1);
+        assert_eq!(browser.ui().mode.key, "builder");
+        browser.send(Command::Undo);
+        assert_eq!(browser.title(), "Raft sandbox");
+    }
+}
+
+#[test]
+fn the_link_to_the_builder_offers_the_templates_and_keeps_the_run() {
+    let mut browser = Browser::open("play/#convoy-fcfs");
+    browser.follow("play/#build");
+    assert_eq!((browser.ui().dialog, browser.fragment()), (Dialog::Templates, "convoy-fcfs"));
+}
+
+#[test]
+fn a_link_opens_the_same_table_of_jobs() {
+    let mut browser = Browser::open("play/#jobs");
+    browser.request(JobsRequest::LargerPriorityFirst(true));
+    browser.request(JobsRequest::Set(SettingField::Levels, "1 SJF".to_owned()));
+    browser.request(JobsRequest::Set(SettingField::ContextSwitch, "0.5".to_owned()));
+    browser.request(JobsRequest::Practice(PracticeRequest::Begin(7, true)));
+    browser.wait();
+
+    let reopened = Browser::open(browser.url());
+    assert_eq!(reopened.ui().mode, browser.ui().mode);
+    assert!(reopened.ui().mode.link_params.contains(&("practice", "7".to_owned())));
+    assert_eq!(reopened.config(), browser.config());
+}
+
+#[test]
+fn leaving_a_run_does_not_wait_for_its_seek() {
+    let mut browser = Browser::open("play/");
+    browser.send(Command::OpenBuilder(Some(1)));
+    browser.send(Command::Play(false));
+    browser.animate(500);
+    browser.send(Command::Seek(Time(50_000_000)));
+    assert!(browser.common().player.is_behind_playhead());
+    browser.send(Command::OwnRaft(RaftAddress::Draft(None)));
+    assert!(browser.common().player.is_behind_playhead());
+}
+
+#[test]
+fn a_figure_ignores_the_layout_of_the_playground() {
+    let mut browser = Browser::open("play/");
+    let layout = Layout { auto_slowdown: false, ..Layout::default() };
+    browser.send(Command::SetLayout(layout));
+    browser.open_tab("embed/#scenario=leader-crash");
+    assert_eq!(browser.ui().layout, Layout::default());
+    browser.open_tab("play/");
+    assert_eq!(browser.ui().layout, layout);
+}
+
+#[test]
+fn a_figure_never_writes_its_address() {
+    let url = "embed/#scenario=leader-crash&at=3s";
+    let mut browser = Browser::open(url);
+    for command in
+        [Command::ApplyInput(Input::Crash("n1".to_owned())), Command::Share, Command::Reset]
+    {
+        browser.send(command);
+        browser.wait();
+    }
+    assert_eq!(browser.tab().history, [url]);
+    assert!(browser.profile.runs.is_empty());
+}

@@ -1,0 +1,63 @@
+//! Tests of the messages from an embedded figure to the page that hosts it.
+
+use super::browser::Browser;
+use super::watching::assert_contains;
+use crate::page::HostMessage;
+use serde_json::Value;
+
+/// Returns the values of `field` in the events that the figure has posted under `name`.
+fn posted<'a>(browser: &'a Browser, name: &str, field: &str) -> Vec<&'a str> {
+    let mut values = Vec::new();
+    for message in &browser.tab().posts {
+        if let HostMessage::Event(fields) = message
+            && fields.contains(&("event", name.to_owned()))
+        {
+            values.extend(fields.iter().filter(|(key, _)| *key == field).map(|(_, it)| &**it));
+        }
+    }
+    values
+}
+
+/// Sends a command of the host, and returns the state in the reply.
+fn command(browser: &mut Browser, verb: &str, argument: &str) -> Value {
+    browser.tabs[0].posts.clear();
+    browser.send_from_host(verb, argument);
+    let reply = browser.tab().posts.iter().find_map(|message| match message {
+        HostMessage::Result(_, state) => Some(state.clone()),
+        HostMessage::Event(_) => None,
+    });
+    serde_json::from_str(&reply.expect("the figure replies").unwrap()).unwrap()
+}
+
+#[test]
+fn commands_to_a_scripted_figure_take_effect_at_the_requested_time() {
+    let scenario = "{version: 1, until: 9000s, nodes: [{name: w1}], \
+        workload: [{arrivals: {poisson: {rate: 0.8}}, service: {exponential: {mean: 1s}}}], \
+        policies: {queue: {script: {source: 'fn key(task, now) { for i in 0..300 {} task.work }'}}}}";
+    let scenario: String = form_urlencoded::byte_serialize(scenario.as_bytes()).collect();
+    let mut browser = Browser::open(&format!("embed/#scenario={scenario}&at=5000s"));
+    assert!(browser.common().player.is_seeking());
+
+    let cases =
+        [("act", "crash: w1", "5000.000001s"), ("reset", "", "5000s"), ("seek", "8900s", "8900s")];
+    for (verb, argument, now) in cases {
+        assert_eq!(command(&mut browser, verb, argument)["view"]["now"], now, "{verb}");
+    }
+}
+
+#[test]
+fn a_figure_posts_its_events_during_playback() {
+    let mut browser = Browser::open("embed/#scenario=leader-crash");
+    command(&mut browser, "play", "");
+    browser.tabs[0].posts.clear();
+    browser.animate_until("a hundred events", |browser| {
+        posted(browser, "event", "lines").into_iter().flat_map(str::lines).count() > 100
+    });
+}
+
+#[test]
+fn an_error_reaches_the_host_in_english_and_the_reader_in_chinese() {
+    let browser = Browser::open("embed/#scenario=leader-crush&language=zh");
+    assert_contains(posted(&browser, "error", "message")[0], &["did you mean"]);
+    assert_contains(&browser.banner_text(), &["没有内置场景", "是否应为"]);
+}

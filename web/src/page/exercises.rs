@@ -1,0 +1,130 @@
+//! The exercise that a run is for: finding it, restarting it, and grading the user's inputs.
+
+use super::common::Common;
+use super::opening::STUDENT_ID_KEY;
+use crate::state::exercise::ActiveExercise;
+use std::mem::discriminant;
+use std::rc::Rc;
+use switchyard_api::exercise::Assignment;
+use switchyard_api::scenario::{Input, Step};
+
+impl Common {
+    /// Parses an exercise from a key, a link or a file's text, for the student in the address.
+    ///
+    /// # Errors
+    /// Returns an error if `text` does not describe a valid exercise.
+    pub fn parse_exercise(&self, text: &str) -> Result<ActiveExercise, String> {
+        ActiveExercise::parse(text, &self.ui.student, &self.ui.storage)
+    }
+
+    /// Returns the exercise whose scenario runs: the open one, the one in the address, or a
+    /// built-in one.
+    pub fn find_exercise(&self) -> Option<ActiveExercise> {
+        let session = self.player.session().borrow();
+        let config = session.config();
+        let in_address = || self.parse_exercise(&self.address.exercise()?).ok()?.attempt_in(config);
+        let builtin = || {
+            let assignment = Assignment::from_config(config)?;
+            let attempt =
+                ActiveExercise::for_student(assignment, &self.ui.student, &self.ui.storage);
+            attempt.has_scenario(&config.scenario).then_some(attempt)
+        };
+        let open = self.ui.exercise.as_ref().and_then(|exercise| exercise.attempt_in(config));
+        open.or_else(in_address).or_else(builtin)
+    }
+
+    /// Stores the open exercise's completion code, and passes it to the host page or the lessons.
+    pub fn publish_completion_code(&mut self, code: &str) {
+        let Some(exercise) = self.ui.exercise.clone() else { return };
+        exercise.store_code(code, self.storage_mut());
+        if self.ui.embed.is_some() {
+            self.post_event(vec![("event", "solved".into()), ("code", code.into())]);
+        } else {
+            exercise.store_for_lessons(code, self.storage_mut());
+        }
+    }
+
+    /// Starts the exercise again. A figure returns to the state that its address specifies.
+    pub(super) fn restart_exercise(&mut self) {
+        if self.ui.embed.is_some() {
+            self.reopen_figure();
+        } else if let Some(exercise) = self.ui.exercise.as_deref().cloned() {
+            // The same scenario has run before.
+            let _ = self.reload_run(exercise.into());
+        }
+    }
+
+    /// Applies the policy change `input` in an exercise and starts playback. If the exercise
+    /// restarts for this attempt, the speed and the other inputs made at its start are kept.
+    pub(super) fn try_policy(&mut self, input: Input) {
+        if let Some(exercise) = self
+            .ui
+            .exercise
+            .clone()
+            .filter(|exercise| exercise.starts_over_for_policy(self.frame.at_end()))
+        {
+            let at = exercise.assignment.file().at;
+            let is_kept =
+                |step: &&Step| step.at == at && discriminant(&step.input) != discriminant(&input);
+            let retained_steps = exercise
+                .inputs
+                .iter()
+                .filter(is_kept)
+                .take(exercise.assignment.exercise().inputs_max.saturating_sub(1));
+
+            let speed = self.player.speed_override();
+            self.restart_exercise();
+            if speed != self.player.speed_override()
+                && let Some(speed) = speed
+            {
+                self.player.set_speed(speed);
+            }
+            for step in retained_steps {
+                self.apply_input(step.input.clone());
+            }
+        }
+
+        self.apply_input(input);
+        self.player.set_playing(true);
+    }
+
+    /// Sets the student ID and restarts the exercise, because the ID determines its seed.
+    pub(super) fn set_student(&mut self, id: &str) {
+        self.storage_mut().set(STUDENT_ID_KEY, id);
+        self.read_student();
+        if let Some(options) = &mut self.embedding.options {
+            options.student = Some(id.to_owned());
+        }
+        if let Some(exercise) = self.ui.exercise.clone() {
+            let attempt = exercise.for_next_student(id, self.storage_mut());
+            self.ui_mut().exercise = Some(Rc::new(attempt));
+        }
+        self.restart_exercise();
+    }
+
+    /// Grades the open exercise by the user's inputs, unless it asks for a script or a design. A
+    /// level grades itself.
+    pub(super) fn grade_exercise(&mut self) {
+        let Some(exercise) = self.ui.exercise.clone().filter(|exercise| {
+            exercise.assignment.coding().is_none()
+                && exercise.design().is_none()
+                && exercise.assignment.level().is_none()
+        }) else {
+            return;
+        };
+        let session = self.player.session().borrow();
+        let graded =
+            (!exercise.is_graded_for(session.inputs())).then(|| exercise.graded(session.inputs()));
+        drop(session);
+        // An exercise shows as solved only once playback has reached its last goal.
+        let revealed = graded
+            .as_ref()
+            .unwrap_or(&exercise)
+            .reveal_solved(self.frame.view.now, self.frame.at_end());
+        let Some(graded) = revealed.or(graded) else { return };
+        if let Some(code) = graded.completion_code() {
+            self.publish_completion_code(code);
+        }
+        self.ui_mut().exercise = Some(Rc::new(graded));
+    }
+}

@@ -1,0 +1,234 @@
+//! The commands and answers of the playground's tools: scenarios and files, time travel, races,
+//! panels and saved runs.
+
+use super::common::Common;
+use super::effect::{Effect, Job, Timer};
+use super::event::Answer;
+use crate::state::draft::{DraftEdit, DraftId};
+use crate::state::{Command, Dialog, Layout, Pane, SelectedItem};
+use switchyard_api::clock::Time;
+use switchyard_api::cost;
+use switchyard_api::scenario::RunConfig;
+use switchyard_view::library::{self, OpenError};
+use switchyard_view::panel::Tab;
+
+impl Common {
+    /// Executes a command of a tool. The match has no wildcard, so a new command is a compile error
+    /// until it has a place.
+    #[deny(clippy::wildcard_enum_match_arm)]
+    pub fn execute_tool_command(&mut self, command: Command) {
+        match command {
+            Command::ExplainEvent(seq) => self.explain_event(seq),
+            Command::VisitCause(seq) => self.seek_to_event(seq),
+            Command::Fork => self.fork(),
+            Command::RenameBranch(branch, name) => self.rename_branch(branch, &name),
+            Command::DeleteBranch(branch) => self.delete_branch(branch),
+            Command::Compare(branch) => self.compare_branch(branch),
+            Command::Jump(kind, direction) => self.jump_to_event(kind, direction),
+            Command::SetJumpTarget(kind) => self.ui_mut().jump_target = kind,
+            Command::AddBreakpoint(condition) => self.add_breakpoint(condition),
+            Command::RemoveBreakpoint(index) => self.player.remove_stop_condition(index),
+
+            Command::OpenBuiltin(index) => {
+                if let Some(config) = library::builtin_config(index) {
+                    self.begin_scenario(Ok(config), "");
+                }
+            }
+            Command::OpenDefaultWithWorkers(workers) => self.begin_scaled(workers),
+            Command::StartScenario(config, at) => self.begin_at(*config, at),
+            Command::OpenText(text) => self.apply_scenario_text(&text),
+            Command::OpenFiles(files) => self.ask_job(Job::ReadFiles(files)),
+            Command::OpenFile(name, bytes) => self.open_file(name, bytes),
+            Command::OpenSheet(name, sheet) => {
+                self.open_scenario_file(name, sheet.text.into_bytes(), sheet.note)
+            }
+            Command::Columns(request) => self.on_columns_request(request),
+            Command::ReadFailed(name, detail) => self.show_file_error(&name, &detail),
+            Command::Reset => self.restart_exercise(),
+            Command::TryPolicy(input) => self.try_policy(input),
+            Command::SetStudent(id) => self.set_student(&id),
+            Command::Saved(request) => self.on_save_command(request),
+            Command::Database(request) => self.on_database_request(request),
+
+            Command::Present(request) => self.on_presentation_request(request),
+            Command::Record(request) => self.on_recorder_request(request),
+            // A race compares sets of policies, called lanes, side by side.
+            Command::Race(open) => self.set_race_open(open),
+            Command::RaceExactPredictor => self.race_exact_predictor(),
+            Command::ShowRaceTab(tab) => {
+                if let Some(race) = &mut self.ui_mut().race {
+                    race.tab = tab;
+                }
+            }
+            Command::Lanes(request) => self.on_lane_request(request),
+            // A sweep repeats the run over a range of parameter values.
+            Command::Sweep(request) => self.on_sweep_request(request),
+
+            Command::ShowPicture(shown) => self.ui_mut().prefers_picture = Some(shown),
+            Command::SetKnob(index) => self.select_knob_value(index),
+            Command::ShowPanel(tab) => self.ui_mut().show_panel(tab),
+            Command::PinPanel(pinned_tab) => {
+                self.set_layout(Layout { pinned_tab, ..self.ui.layout })
+            }
+            Command::WidenPanel(is_wide) => self.ui_mut().has_wide_panel = is_wide,
+            Command::SetLayout(layout) => self.set_layout(layout),
+            Command::ShowDetails(is_shown) => self.show_details(is_shown),
+            Command::ShowPane(pane) => self.ui_mut().pane = pane,
+            Command::FocusFilter => self.focus_event_filter(),
+
+            // The modes take these.
+            Command::OpenStory(_)
+            | Command::OpenJobs
+            | Command::OpenScript(_)
+            | Command::OpenSampleScript(_)
+            | Command::OpenBuilder(_)
+            | Command::OpenLevel(_)
+            | Command::OwnRaft(_)
+            | Command::Cluster(_)
+            | Command::Mode(_)
+            | Command::CloseMode
+            // Every program executes these; see `commands.rs`.
+            | Command::Draft(..)
+            | Command::Play(_)
+            | Command::Step
+            | Command::StepBack
+            | Command::Seek(_)
+            | Command::SeekEnd
+            | Command::Replay
+            | Command::SetSpeed(_)
+            | Command::AutoSpeed
+            | Command::ApplyInput(_)
+            | Command::SendTask
+            | Command::KeepScript
+            | Command::SwitchBranch(_)
+            | Command::Undo
+            | Command::Redo
+            | Command::BrowseFiles
+            | Command::Share
+            | Command::Select(_)
+            | Command::Picture(_)
+            | Command::ToggleDialog(_)
+            | Command::CloseDialog
+            | Command::SwitchLanguage
+            | Command::SetTheme(_)
+            | Command::DismissBanner
+            | Command::DismissStorageNotice
+            | Command::ShowToast(_)
+            | Command::DragFile(_)
+            | Command::CloseTopmost => {}
+        }
+    }
+
+    /// Handles the answer to a tool, and returns whether the page has changed.
+    pub fn on_tool_answer(&mut self, answer: Answer) -> bool {
+        match answer {
+            Answer::Timer(Timer::Autosave) => {
+                let had_unsaved_run = self.ui.has_unsaved_run;
+                self.run_autosave();
+                return self.ui.has_unsaved_run != had_unsaved_run;
+            }
+            Answer::Worker(worker, message) if self.sweep_worker == Some(worker) => {
+                self.on_sweep_message(message)
+            }
+            Answer::Worker(worker, message) => return self.on_experiments_message(worker, message),
+            Answer::Parsed(name, opened, mapping) => self.on_file_opened(&name, *opened, mapping),
+            Answer::Downloaded(name, result) => self.on_downloaded(&name, result),
+            Answer::RunsListed(entries, open_tab_ids) => {
+                self.on_runs_listed(&entries, &open_tab_ids)
+            }
+            Answer::RunNotStored(entry) => self.on_run_not_stored(&entry),
+            _ => return false,
+        }
+        true
+    }
+
+    /// Updates the tools from the frame that has just been taken.
+    pub fn follow_frame_with_tools(&mut self) {
+        if !self.ui.mode.hides_run {
+            self.knob_comparison.update(
+                &self.frame,
+                self.ui.knob.as_ref(),
+                self.ui.base_builtin_key(),
+                self.ui.lang,
+            );
+        }
+        self.sync_experiments_with_run();
+        self.grade_exercise();
+        self.follow_recorder_draft();
+    }
+
+    /// Starts the default scenario, resized to this number of workers.
+    fn begin_scaled(&mut self, workers: u16) {
+        let config = RunConfig::from(switchyard_api::builtin::default_scenario());
+        let has_same_size = cost::worker_count(&config.scenario) == u32::from(workers);
+        self.begin_scenario(
+            Ok(if has_same_size { config } else { cost::scale_config(config, workers) }),
+            "",
+        );
+    }
+
+    fn begin_at(&mut self, scenario: RunConfig, at: Option<Time>) {
+        self.ui_mut().dialog = Dialog::None;
+        if self.begin_scenario(Ok(scenario), "")
+            && let Some(at) = at
+        {
+            self.player.seek(at);
+            self.player.set_playing(false);
+        }
+    }
+
+    /// Runs the scenario in the editor. Under the same title it is a new version of the same work.
+    fn apply_scenario_text(&mut self, text: &str) {
+        let old = self.player.session().borrow().config().clone();
+        let result = library::parse(text).and_then(|config| {
+            if config.scenario.title == old.scenario.title {
+                self.reload_run(config.into()).map_err(OpenError::from)
+            } else {
+                self.replace_run(config.into()).map_err(OpenError::from)
+            }
+        });
+        if let Err(error) = result {
+            return self.show_scenario_error(&error, "");
+        }
+
+        self.mark_dirty();
+        self.ui_mut().dialog = Dialog::None;
+        // The draft goes, so its text must be in the address at once.
+        self.write_address_after_event();
+        let id = DraftId::scenario(&old, &self.ui.lasting_student);
+        if self.draft(id.clone()).text().is_some_and(|draft| **draft == *text) {
+            // The run has everything but the comments.
+            let edit = if text.contains('#') { DraftEdit::SetAside } else { DraftEdit::Discard };
+            self.edit_draft(id, edit);
+        }
+    }
+
+    fn set_layout(&mut self, layout: Layout) {
+        self.ui_mut().layout = layout;
+        layout.save(self.storage_mut());
+    }
+
+    fn show_details(&mut self, shows_details: bool) {
+        let has_log = Tab::Log.applies(&self.frame);
+        let ui = self.ui_mut();
+        let has_other_focus =
+            ![Tab::default(), Tab::Log].contains(&ui.tab) || ui.selected != SelectedItem::System;
+        if !shows_details {
+            // An open panel or a selected event would keep the details open.
+            ui.pane = Pane::Stage;
+            ui.forget_event();
+        } else if has_log && !has_other_focus {
+            ui.tab = Tab::Log;
+            ui.pane = Pane::Panel;
+        }
+        self.set_layout(Layout { shows_details, ..self.ui.layout });
+    }
+
+    fn focus_event_filter(&mut self) {
+        let ui = self.ui_mut();
+        let is_pinned = ui.layout.visible_pinned_tab(ui.tab) == Some(Tab::Events);
+        ui.show_panel(if is_pinned { ui.tab } else { Tab::Events });
+        // The filter field only exists after the next render.
+        self.ask(Effect::FocusSoon("event-filter"));
+    }
+}
