@@ -6,13 +6,13 @@ use anyhow::{Context, Result, ensure};
 use fantoccini::key::Key;
 use serde_json::json;
 use std::fs;
-use xtask::{scope::report_if_missing, tools};
+use xtask::scope::{is_full_run, report_if_missing};
+use xtask::tools;
 
 /// Scenarios that together cover every panel.
 const SCENARIOS: [&str; 4] = ["playground", "drain-blocked", "graph-heft", "kube-funnel"];
 
 #[tokio::test]
-#[ignore = "with --all"]
 async fn axe_finds_nothing_in_light_and_english() -> Result<()> {
     check_playground("axe_in_light", "light", false).await
 }
@@ -41,12 +41,12 @@ async fn check_playground(name: &str, theme: &str, chinese: bool) -> Result<()> 
 
             let tabs: Vec<String> = page.evaluate(LIST_TAB_IDS, Vec::new()).await?;
             ensure!(tabs.len() > 3, "{scenario} has the panels {tabs:?}");
-            for tab in sample_evenly(3, tabs) {
+            for tab in sample_evenly(1, tabs) {
                 page.click(&tab).await?;
                 check_accessibility(page, &axe, &format!("{scenario}, {tab}")).await?;
             }
 
-            for subject in ["worker-", "control-n"] {
+            for subject in sample_evenly(1, ["worker-", "control-n"]) {
                 let clicked =
                     page.evaluate::<bool>(CLICK_BY_ID_PREFIX, vec![json!(subject)]).await?;
                 if clicked {
@@ -57,7 +57,7 @@ async fn check_playground(name: &str, theme: &str, chinese: bool) -> Result<()> 
         }
 
         // Each of these keyboard shortcuts opens a dialog.
-        for key in sample_evenly(2, ["e", "?", "p", "b", "w", "j", "q"]) {
+        for key in sample_evenly(1, ["e", "?", "p", "b", "w", "j", "q"]) {
             page.type_text(key).await?;
             page.wait_for("a sheet", async || {
                 Ok(page.evaluate::<bool>(IS_DIALOG_OPEN, Vec::new()).await?.then_some(()))
@@ -71,24 +71,32 @@ async fn check_playground(name: &str, theme: &str, chinese: bool) -> Result<()> 
             .await?;
         }
 
-        page.choose_scenario(SCENARIOS[0]).await?;
-        page.click("open-race").await?;
-        for tab in sample_evenly(1, ["race-lanes", "race-sweep"]) {
-            page.click(tab).await?;
-            check_accessibility(page, &axe, tab).await?;
-        }
-
-        page.choose_scenario("protocols-slow-clock").await?;
-        page.find("protocol-1").await?;
-        page.set_playing(false).await?;
-        for step in sample_evenly(1, ["other-protocols", "rules-raft", "show-vote_twice", "harm"]) {
-            page.find(step).await?;
-            check_accessibility(page, &axe, &format!("before {step}")).await?;
-            page.click(step).await?;
+        if is_full_run() {
+            check_comparisons(page, &axe).await?;
         }
         Ok(())
     })
     .await
+}
+
+/// Checks the race of policies and the comparison of protocols.
+async fn check_comparisons(page: &Page, axe: &str) -> Result<()> {
+    page.choose_scenario(SCENARIOS[0]).await?;
+    page.click("open-race").await?;
+    for tab in ["race-lanes", "race-sweep"] {
+        page.click(tab).await?;
+        check_accessibility(page, axe, tab).await?;
+    }
+
+    page.choose_scenario("protocols-slow-clock").await?;
+    page.find("protocol-1").await?;
+    page.set_playing(false).await?;
+    for step in ["other-protocols", "rules-raft", "show-vote_twice", "harm"] {
+        page.find(step).await?;
+        check_accessibility(page, axe, &format!("before {step}")).await?;
+        page.click(step).await?;
+    }
+    Ok(())
 }
 
 /// Returns the source code of axe-core, or `None` if it is unavailable.

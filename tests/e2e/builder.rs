@@ -247,17 +247,6 @@ async fn tiers_and_faults_are_edited_by_mouse_and_keys_and_undone() -> Result<()
 }
 
 #[tokio::test]
-async fn going_to_a_scenario_closes_the_templates() -> Result<()> {
-    with_page("builder_leave", async |page| {
-        page.open("#build").await?;
-        page.find("template-server").await?;
-        page.evaluate::<()>("location.hash = 'chained'", Vec::new()).await?;
-        page.wait_for_js("the templates to close", "!one('dialog[open]')").await
-    })
-    .await
-}
-
-#[tokio::test]
 async fn the_goal_stays_in_view_on_a_phone_while_a_tier_is_edited() -> Result<()> {
     with_page("builder_phone", async |page| {
         page.set_viewport(390, 664).await?;

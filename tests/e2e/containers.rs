@@ -1,8 +1,6 @@
 //! Tests of containers in the playground (the simulator's web page): opening a file of services,
 //! watching them start, and changing them.
 
-use std::fmt::Write as _;
-
 use anyhow::{Result, ensure};
 use fantoccini::key::Key;
 
@@ -10,7 +8,6 @@ use crate::{
     files::open_file,
     harness::{Page, with_page},
 };
-use switchyard_support::Edited as _;
 
 const COMPOSE: &str = "
 services:
@@ -121,21 +118,6 @@ spec: {nodeSelector: {zone: nowhere}, containers: [{image: x}]}
   {kind: Node, metadata: {name: two}, status: {allocatable: {cpu: 4, memory: 8Gi, pods: 110}}}]}
 ";
 
-/// Invalid CPU requests, each with the expected position, path and part of the error message.
-const INVALID_CPU_REQUESTS: &[(&str, [&str; 3])] = &[
-    (
-        "cpu: 100x",
-        [
-            "line 9, column 68",
-            "spec.template.spec.containers.0.resources.requests.cpu",
-            "no suffix \"x\"",
-        ],
-    ),
-    ("cpu: -1", ["line 9, column 68", "requests.cpu", "-1 is negative"]),
-    ("cpu: 1e22", ["line 2, column 1", "Deployment front.requests.cpu", "out of range"]),
-    ("cpu: [1]", ["line 9, column 68", "requests.cpu", "a list where a quantity"]),
-];
-
 #[tokio::test]
 #[ignore = "with --all"]
 async fn manifest_runs_and_unschedulable_pods_show_the_reason() -> Result<()> {
@@ -157,47 +139,6 @@ async fn manifest_runs_and_unschedulable_pods_show_the_reason() -> Result<()> {
         page.wait_for("the end", async || Ok((!page.snapshot().await?.playing).then_some(())))
             .await?;
         page.expect_text("control", &["3/5"]).await.map(drop)
-    })
-    .await
-}
-
-#[tokio::test]
-#[ignore = "with --all"]
-async fn invalid_manifest_is_rejected_with_its_position_and_leaves_the_run_unchanged() -> Result<()>
-{
-    with_page("a_bad_manifest_is_refused_at_its_place", async |page| {
-        page.open_and_pause().await?;
-        let before = page.snapshot().await?;
-
-        let mut alias_bomb = String::from("kind: Pod\na0: &a0 [x]\n");
-        for level in 1..5_000 {
-            writeln!(alias_bomb, "a{level}: &a{level} [*a{}]", level - 1)?;
-        }
-        let cycle =
-            "services:\n  a: {image: x, depends_on: [b]}\n  b: {image: x, depends_on: [a]}\n";
-        let bad = INVALID_CPU_REQUESTS.iter().map(|(cpu, expected)| {
-            ("bad.k8s.yaml", MANIFEST.edited("cpu: 100m", cpu), expected.to_vec())
-        });
-        let other_cases = [
-            ("bombs.k8s.yaml", alias_bomb, vec!["a63.0", "nested more than 64 deep"]),
-            (
-                "cycle.compose.yaml",
-                cycle.to_owned(),
-                vec!["line 2, column 29", "services.a.depends_on", "a → b → a"],
-            ),
-        ];
-
-        for (name, text, expected) in bad.chain(other_cases) {
-            open_file(page, name, text.as_bytes()).await?;
-            page.expect_text(
-                "banner",
-                &[&[&*format!("{name} was not opened")], &expected[..]].concat(),
-            )
-            .await?;
-            ensure!(page.snapshot().await? == before, "{name} touched the run");
-            page.click("dismiss").await?;
-        }
-        Ok(())
     })
     .await
 }

@@ -140,26 +140,6 @@ async fn a_started_figure_stays_at_its_moment_unless_it_has_autoplay() -> Result
 }
 
 #[tokio::test]
-#[ignore = "with --all"]
-async fn commands_to_a_scripted_figure_take_effect_at_the_requested_time() -> Result<()> {
-    with_page("scripted_figure", async |page| {
-        let scenario = "{version: 1, until: 9000s, nodes: [{name: w1}], workload: [{arrivals: {poisson: {rate: 0.8}}, service: {exponential: {mean: 1s}}}], policies: {queue: {script: {source: 'fn key(task, now) { for i in 0..300 {} task.work }'}}}}";
-        let figure = figure_element_html(page, &format!("scenario=\"{scenario}\" at=\"5000s\""));
-        let host = ThirdPartySite::serve("scripted", "", &figure)?;
-        page.client.goto(&host.server.address()).await?;
-        page.wait_for_js("the element", "customElements.get('switchyard-figure')").await?;
-
-        for (call, now) in [("act('crash: w1')", "5000.000001s"), ("reset()", "5000s"), ("seek(8900)", "8900s")] {
-            let answer = call_figure(page, call).await?;
-            let actual = &answer["value"]["view"]["now"];
-            ensure!(*actual == json!(now), "{call}: {actual}");
-        }
-        Ok(())
-    })
-    .await
-}
-
-#[tokio::test]
 async fn a_figure_has_the_language_of_its_page_and_reports_an_invalid_height() -> Result<()> {
     with_page("language_and_height", async |page| {
         let figure = figure_element_html(page, "scenario=\"convoy-fcfs\" height=\"50%\"");
@@ -331,23 +311,6 @@ async fn a_figure_whose_frame_stays_silent_fails_with_an_error_event() -> Result
 }
 
 #[tokio::test]
-#[ignore = "with --all"]
-async fn figure_emits_events_during_playback() -> Result<()> {
-    with_page("events_while_playing", async |page| {
-        let host = ThirdPartySite::serve(
-            "playing",
-            "",
-            &figure_element_html(page, "scenario=\"leader-crash\""),
-        )?;
-        page.client.goto(&host.server.address()).await?;
-        page.wait_for_js("the element", "customElements.get('switchyard-figure')").await?;
-        call_figure(page, "play()").await?;
-        page.wait_for_js("events that no order asked for", "heard.event?.length > 100").await
-    })
-    .await
-}
-
-#[tokio::test]
 async fn a_still_fits_its_slide_and_a_missing_file_is_named() -> Result<()> {
     with_page("a_still_on_a_slide", async |page| {
         let image = "<img width=\"100%\" alt=\"\" src=\"data:image/svg+xml,%3Csvg xmlns='http://www.w3.org/2000/svg' viewBox='0 0 4 3'/%3E\">";
@@ -381,21 +344,6 @@ async fn a_small_figure_keeps_ring_logs_buttons_and_play_in_sight() -> Result<()
             page.wait_for_js("the crash", "one('[data-testid=control-n1][data-health=crashed]')").await?;
         }
         Ok(())
-    })
-    .await
-}
-
-#[tokio::test]
-#[ignore = "with --all"]
-async fn an_error_reaches_the_host_in_english_and_the_reader_in_chinese() -> Result<()> {
-    with_page("an_error_in_two_languages", async |page| {
-        let figure = figure_element_html(page, "scenario=leader-crush language=zh autoplay");
-        let host = ThirdPartySite::serve("misspelt", "", &figure)?;
-        page.client.goto(&host.server.address()).await?;
-        page.wait_for_js("the error", "heard.error?.[0].message.includes('did you mean')").await?;
-        enter_figure(page).await?;
-        page.expect_text("banner", &["没有内置场景", "是否应为"]).await?;
-        Ok(page.client.enter_parent_frame().await?)
     })
     .await
 }

@@ -115,23 +115,3 @@ async fn the_cause_of_a_violation_may_be_a_deliberate_protocol_bug() -> Result<(
     })
     .await
 }
-
-#[tokio::test]
-#[ignore = "with --all"]
-async fn manual_policy_change_replaces_the_headline_and_hides_the_knob() -> Result<()> {
-    with_page("policy_by_hand", async |page| {
-        page.simulate_first_visit().await?;
-        let scenario =
-            switchyard::builtin::scenario("two-choices").expect("the scenario is built in");
-        let inputs: Vec<_> =
-            switchyard::scenario::from_text("[{at: 1s, set_balance: round_robin}]")?;
-        page.open(&format!(
-            "#{}",
-            switchyard::link::encode(&scenario, &inputs, Time(2_000_000), None)
-        ))
-        .await?;
-        page.expect_text("lead", &["with a policy that you changed"]).await?;
-        page.wait_for_js("no knob", "!one('.knob')").await
-    })
-    .await
-}

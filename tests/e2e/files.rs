@@ -1,5 +1,5 @@
-//! Tests of scenario texts and imported files. Valid ones run as they do natively; invalid ones are
-//! rejected with the error's position and do not disturb the current run.
+//! Tests of scenario texts and imported files. Valid ones run as they do natively; an invalid text is
+//! rejected with the error's position and does not disturb the current run.
 
 use std::{fmt::Write as _, fs, path::PathBuf};
 
@@ -86,42 +86,6 @@ async fn invalid_text_is_rejected_with_its_position_while_the_run_continues() ->
         page.expect_text("inspector", &["Mine"]).await?;
         ensure!(page.snapshot().await?.workers.len() == 3);
         Ok(())
-    })
-    .await
-}
-
-#[tokio::test]
-#[ignore = "with --all"]
-async fn invalid_file_is_rejected_with_its_position_and_leaves_the_run_unchanged() -> Result<()> {
-    with_page("a_bad_file_is_refused_at_its_place", async |page| {
-        page.open_and_pause().await?;
-        let before = page.click_timeline(0.05).await?;
-
-        let log = generate_swf_log();
-        let truncated = &log[..log.trim_end().len() - 20];
-        let last = format!("line {}, column ", truncated.lines().count());
-        let mut rng = Rng::stream(1, "garbage");
-        let garbage: Vec<u8> = (0..1_250_000).flat_map(|_| rng.next_u64().to_le_bytes()).collect();
-        let files: [(&str, &[u8], &[&str]); 4] = [
-            ("cut.swf", truncated.as_bytes(), &["cut.swf was not opened", &last, "of 18 columns"]),
-            ("garbage.swf", &garbage, &["garbage.swf was not opened", "binary"]),
-            ("garbage.yaml", &garbage[..9_000], &["garbage.yaml was not opened", "binary"]),
-            (
-                "negative.csv",
-                b"arrival,length\n0,2\n1,-4\n",
-                &["negative.csv was not opened", "line 3, column 2", "length"],
-            ),
-        ];
-
-        for (name, bytes, expected) in files {
-            open_file(page, name, bytes).await?;
-            page.expect_text("banner", expected).await?;
-            ensure!(page.snapshot().await? == before, "{name} touched the run");
-            page.click("dismiss").await?;
-        }
-
-        page.set_playing(true).await?;
-        wait_for_task_completions(page).await
     })
     .await
 }

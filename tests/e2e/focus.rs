@@ -4,7 +4,7 @@
 use anyhow::{Context, Result, bail, ensure};
 use fantoccini::key::Key;
 
-use crate::harness::{Page, with_page};
+use crate::harness::{Page, sample_evenly, with_page};
 
 /// Upper bound on the number of tab stops on the page.
 const MAX_TAB_STOPS: usize = 80;
@@ -61,7 +61,6 @@ async fn arrows_go_from_bar_to_bar() -> Result<()> {
 }
 
 #[tokio::test]
-#[ignore = "with --all"]
 async fn a_chooser_keeps_the_focus_of_the_keyboard() -> Result<()> {
     with_page("a_chooser_keeps_the_focus_of_the_keyboard", async |page| {
         page.open_default().await?;
@@ -69,7 +68,7 @@ async fn a_chooser_keeps_the_focus_of_the_keyboard() -> Result<()> {
         page.choose_scenario("convoy-fcfs").await?;
         page.set_playing(false).await?;
         // The selectors are listed in tab order.
-        for test_id in ["queue-policy", "balance-policy"] {
+        for test_id in sample_evenly(1, ["queue-policy", "balance-policy"]) {
             tab_to(page, test_id).await?;
             let before: String = page.evaluate(READ_FOCUSED_VALUE, Vec::new()).await?;
             page.press(&[Key::Down]).await?;

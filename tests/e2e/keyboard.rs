@@ -91,6 +91,8 @@ async fn arrows_go_from_node_to_node_and_escape_comes_back() -> Result<()> {
         page.press(&[Key::End]).await?;
         let last = &snapshot.workers.last().context("there are workers")?.name;
         page.expect_focus(&format!("worker-{last}")).await?;
+        // The group's tab stop follows the focus when the picture is next painted.
+        page.wait_for_js("the tab stop to follow", "document.activeElement.tabIndex === 0").await?;
         page.press(&[Key::Tab]).await?;
         let next = page.focus().await?.context("another group has the focus")?;
         ensure!(next.id == "message" || next.id.starts_with("wire-"), "{next:?}");

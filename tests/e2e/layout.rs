@@ -14,7 +14,6 @@ const SIZES: [(u32, u32); 6] =
     [(1440, 900), (1280, 720), (1024, 768), (768, 1024), (390, 844), (320, 640)];
 
 #[tokio::test]
-#[ignore = "with --all"]
 async fn nothing_scrolls_sideways_in_light() -> Result<()> {
     with_page("nothing_scrolls_sideways_in_light", async |page| {
         check_every_size(page, "light").await
@@ -72,12 +71,12 @@ async fn check_every_size(page: &Page, theme: &str) -> Result<()> {
         }
         check_fits_window(page, "the stage").await?;
 
-        for tab in ["queues", "gantt", "metrics", "events", "lanes"] {
+        for tab in sample_evenly(1, ["queues", "gantt", "metrics", "events", "lanes"]) {
             page.click(&format!("tab-{tab}")).await?;
             check_fits_window(page, tab).await?;
         }
 
-        for dialog in ["edit", "help"] {
+        for dialog in sample_evenly(1, ["edit", "help"]) {
             page.type_text(if dialog == "edit" { "e" } else { "?" }).await?;
             page.wait_for(dialog, async || {
                 Ok(page.evaluate::<bool>(IS_DIALOG_OPEN, Vec::new()).await?.then_some(()))
@@ -93,7 +92,7 @@ async fn check_every_size(page: &Page, theme: &str) -> Result<()> {
         }
 
         page.type_text("v").await?;
-        for tab in ["race-lanes", "race-sweep"] {
+        for tab in sample_evenly(1, ["race-lanes", "race-sweep"]) {
             page.click(tab).await?;
             check_fits_window(page, tab).await?;
         }

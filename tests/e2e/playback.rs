@@ -14,22 +14,6 @@ use crate::{
 
 #[tokio::test]
 #[ignore = "with --all"]
-async fn a_page_loaded_in_a_background_tab_plays_when_it_is_shown() -> Result<()> {
-    with_page("background_tab", async |page| {
-        page.open_default().await?;
-        page.set_playing(true).await?;
-
-        // Such a page learns that it is visible without having learnt that it was hidden.
-        let show = "document.dispatchEvent(new Event('visibilitychange'))";
-        page.client.execute(show, Vec::new()).await?;
-        ensure!(page.snapshot().await?.playing, "showing the tab paused the run");
-        Ok(())
-    })
-    .await
-}
-
-#[tokio::test]
-#[ignore = "with --all"]
 async fn a_paused_page_writes_and_paints_nothing() -> Result<()> {
     with_page("a_paused_page_writes_and_paints_nothing", async |page| {
         page.open_default().await?;

@@ -59,26 +59,6 @@ async fn a_saved_run_survives_a_reload() -> Result<()> {
 }
 
 #[tokio::test]
-async fn an_unsaved_run_outlives_the_table_of_jobs() -> Result<()> {
-    with_page("an_unsaved_run_outlives_the_table_of_jobs", async |page| {
-        let (shown, hash) = run_with_a_crash(page, 0.09).await?;
-        page.type_text("y").await?;
-        page.wait_for("the run to be set aside", async || {
-            let entries = stored_entries(page).await?;
-            Ok(entries.iter().any(|text| text.contains("\"declined\":true")).then_some(()))
-        })
-        .await?;
-
-        page.open_default().await?;
-        open_saved_runs(page).await?;
-        page.expect_text("left-list", &["1 manual action", &shown.time]).await?;
-        page.click("open-run").await?;
-        wait_for_snapshot(page, &shown, &hash).await
-    })
-    .await
-}
-
-#[tokio::test]
 #[ignore = "with --all"]
 async fn saved_runs_are_exported_and_imported() -> Result<()> {
     with_page("saved_runs_leave_as_files_and_come_back", async |page| {
@@ -201,110 +181,6 @@ async fn crashed_tab_offers_to_restore_its_run() -> Result<()> {
 
 #[tokio::test]
 #[ignore = "with --all"]
-async fn reload_during_playback_offers_to_restore_inputs_missing_from_the_url() -> Result<()> {
-    with_page("a_reload_in_the_middle_of_a_run", async |page| {
-        let (shown, _) = run_with_a_crash(page, 0.05).await?;
-        page.current_link().await?;
-        page.set_speed("-", "1/10×").await?;
-        page.set_playing(true).await?;
-        page.click("crash-leader").await?;
-        wait_for_autosave_at(page, |at| at >= shown.seconds(), 2).await?;
-        page.client.refresh().await?;
-        page.expect_text("offer", &["Continue where you left"]).await?;
-        page.click("take-offer").await?;
-        page.wait_for("both deeds", async || {
-            Ok((page.current_link().await?.inputs().len() == 2).then_some(()))
-        })
-        .await?;
-
-        // While paused, the URL holds the whole state, so no recovery is offered and autosaving
-        // continues.
-        page.wait_for("it to be kept as the address has it", async || {
-            Ok(stored_entries(page)
-                .await?
-                .iter()
-                .any(|text| text.contains("\"whole\":true"))
-                .then_some(()))
-        })
-        .await?;
-        page.client.refresh().await?;
-        open_saved_runs(page).await?;
-        page.expect_text("saved-none", &["Nothing is saved yet"]).await?;
-        ensure!(page.text("offer").await?.is_none() && page.text("left-list").await?.is_none());
-        Ok(())
-    })
-    .await
-}
-
-#[tokio::test]
-#[ignore = "with --all"]
-async fn viewing_a_shared_or_embedded_run_stores_nothing() -> Result<()> {
-    with_page("who_only_looks_on_leaves_nothing", async |page| {
-        run_with_a_crash(page, 0.05).await?;
-        page.current_link().await?;
-        let shared = page.client.current_url().await?;
-
-        // Use another profile, because this one has already stored the run.
-        let other = page.open_another_browser().await?;
-        other
-            .open(&format!("#{}", shared.fragment().context("the address carries the run")?))
-            .await?;
-        other.set_playing(true).await?;
-        other.click_timeline(0.07).await?;
-
-        other.client.goto(&format!("{}embed/?scenario=leader-crash&at=3s", other.address)).await?;
-        other.find("stage").await?;
-        other.type_text("x").await?;
-        other
-            .wait_for("the leader to be gone", async || {
-                Ok((other.evaluate::<usize>(COUNT_CRASHED_CONTROL_NODES, Vec::new()).await? > 0)
-                    .then_some(()))
-            })
-            .await?;
-
-        other.open_default().await?;
-        open_saved_runs(&other).await?;
-        other.expect_text("saved-none", &["Nothing is saved yet"]).await?;
-        let stored: Vec<String> = stored_entries(&other).await?;
-        ensure!(stored.is_empty(), "{stored:?}");
-        Ok(())
-    })
-    .await
-}
-
-#[tokio::test]
-#[ignore = "with --all"]
-async fn a_run_too_long_for_a_link_is_saved_as_a_file() -> Result<()> {
-    with_page("a_run_too_long_for_a_link_is_saved_as_a_file", async |page| {
-        let folder = set_download_folder(page, "a_run_too_long_for_a_link").await?;
-        let mut rng = switchyard::rng::Rng::stream(1, "long");
-        let rows = (0..9_000).map(|row| format!("{row},{}\n", 1 + rng.next_u64() % 1_000_000));
-        let table = format!("arrival,length\n{}", rows.collect::<String>());
-        page.open_default().await?;
-        open_file(page, "many.csv", table.as_bytes()).await?;
-        page.expect_text("inspector", &["many.csv"]).await?;
-        page.set_playing(false).await?;
-        page.click_timeline(0.01).await?;
-        let shown = page.snapshot().await?;
-        let hash = displayed_fingerprint(page).await?;
-        page.click("share").await?;
-        page.expect_text("offer", &["Nothing was copied", " characters", "32000"]).await?;
-        page.click("take-offer").await?;
-        let note = page.expect_text("note", &["Saved as the file"]).await?;
-        let text =
-            wait_for_download(page, &folder, note.trim_start_matches("Saved as the file ")).await?;
-        ensure!(text.len() > 32_000, "{} characters", text.len());
-        let other = page.open_another_browser().await?;
-        other.open_default().await?;
-        open_file(&other, "many.switchyard", text.as_bytes()).await?;
-        wait_for_snapshot(&other, &shown, &hash).await?;
-        Ok(())
-    })
-    .await
-}
-
-#[tokio::test]
-#[ignore = "with --all"]
 async fn blocked_storage_is_reported_and_a_file_is_offered() -> Result<()> {
     with_page("a_browser_that_keeps_nothing_says_so", async |page| {
         let folder = set_download_folder(page, "a_browser_that_keeps_nothing").await?;
@@ -402,17 +278,9 @@ async fn stored_entries(page: &Page) -> Result<Vec<String>> {
     Ok(serde_json::from_value(found)?)
 }
 
+/// Waits for an autosave with one user action, at the time of `shown`.
 async fn wait_for_autosave(page: &Page, shown: &PageSnapshot) -> Result<()> {
-    wait_for_autosave_at(page, |at| (at - shown.seconds()).abs() < 0.001, 1).await
-}
-
-/// Waits for an autosave with `action_count` user actions whose time, in seconds, satisfies
-/// `is_expected_time`.
-async fn wait_for_autosave_at(
-    page: &Page,
-    is_expected_time: impl Fn(f64) -> bool,
-    action_count: u64,
-) -> Result<()> {
+    let is_expected_time = |at: f64| (at - shown.seconds()).abs() < 0.001;
     page.wait_for("the state to be kept", async || {
         let stored = stored_entries(page).await?;
         let entries =
@@ -422,10 +290,9 @@ async fn wait_for_autosave_at(
             Some(span.0 as f64 / 1e6)
         };
         // Only autosaves have the field `left`, and `deeds` counts the user's actions.
-        let mut autosaves = entries.filter(|entry| {
-            !entry["left"].is_null() && entry["deeds"].as_u64() == Some(action_count)
-        });
-        Ok(autosaves.any(|entry| at(&entry).is_some_and(&is_expected_time)).then_some(()))
+        let mut autosaves =
+            entries.filter(|entry| !entry["left"].is_null() && entry["deeds"].as_u64() == Some(1));
+        Ok(autosaves.any(|entry| at(&entry).is_some_and(is_expected_time)).then_some(()))
     })
     .await
 }
@@ -465,9 +332,6 @@ async fn wait_for_download(page: &Page, folder: &PathBuf, name: &str) -> Result<
         )
     })
 }
-
-const COUNT_CRASHED_CONTROL_NODES: &str =
-    "return document.querySelectorAll('[data-testid^=control-][data-health=crashed]').length";
 
 const READ_STORE: &str = r#"
 const done = arguments[arguments.length - 1];

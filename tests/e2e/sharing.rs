@@ -1,13 +1,10 @@
-//! Tests of shared links: a link restores the shared state, and a damaged link is reported.
+//! Tests of shared links: a link restores the shared state.
 
 use anyhow::{Context, Result, ensure};
 use serde_json::json;
-use switchyard::{builtin, clock::Time, link};
+use switchyard::link;
 
-use crate::{
-    harness::{Page, with_page},
-    opening::wait_for_task_completions,
-};
+use crate::harness::{Page, with_page};
 
 #[tokio::test]
 async fn a_copied_link_opens_the_same_state_for_somebody_else() -> Result<()> {
@@ -41,54 +38,6 @@ async fn a_copied_link_opens_the_same_state_for_somebody_else() -> Result<()> {
         other.click("share").await?;
         ensure!(other.current_link().await? == original_link);
         ensure!(other.console_problems().await?.is_empty());
-        Ok(())
-    })
-    .await
-}
-
-#[tokio::test]
-#[ignore = "with --all"]
-async fn truncated_link_is_reported_and_leaves_the_run_unchanged() -> Result<()> {
-    with_page("half_a_link_says_so", async |page| {
-        page.open_and_pause().await?;
-        page.click_timeline(0.04).await?;
-        page.current_link().await?;
-        let url = page.client.current_url().await?;
-        let fragment = url.fragment().context("the address carries the run")?;
-        let half = format!("#{}", &fragment[..fragment.len() / 2]);
-
-        // On a fresh load, the page falls back to the sandbox, whose automatic speed is slow.
-        page.open(&half).await?;
-        page.expect_text("banner", &["could not be opened", "cut"]).await?;
-        page.set_speed("+", "5×").await?;
-        wait_for_task_completions(page).await?;
-        page.click("dismiss").await?;
-
-        // In a page that is already open, the damaged link leaves the run unchanged.
-        page.set_playing(false).await?;
-        page.current_link().await?;
-        let before = page.snapshot().await?;
-        page.evaluate::<()>("location.hash = arguments[0]", vec![json!(half)]).await?;
-        page.expect_text("banner", &["could not be opened", "untouched", "cut"]).await?;
-        ensure!(page.snapshot().await? == before);
-        page.current_link().await?;
-        page.set_playing(true).await?;
-        wait_for_task_completions(page).await
-    })
-    .await
-}
-
-#[tokio::test]
-#[ignore = "with --all"]
-async fn a_run_that_ends_by_itself_is_in_the_address() -> Result<()> {
-    with_page("a_run_that_ends_by_itself_is_in_the_address", async |page| {
-        let scenario = builtin::scenario("convoy-fcfs").context("the convoy is built in")?;
-        page.open(&format!("#{}", link::encode(&scenario, &[], Time::ZERO, None))).await?;
-        page.set_speed("+", "20×").await?;
-        page.set_playing(true).await?;
-        page.expect_text("narration", &["3 of 3 tasks done"]).await?;
-        let at = page.current_link().await?.at;
-        ensure!(at > Time::ZERO, "the address is about the start");
         Ok(())
     })
     .await

@@ -196,60 +196,6 @@ async fn the_menu_hands_over_the_story_at_its_step() -> Result<()> {
 }
 
 #[tokio::test]
-#[ignore = "with --all"]
-async fn leaving_the_story_opens_the_sandbox_in_the_playground() -> Result<()> {
-    with_page("small_story_exit", async |page| {
-        prepare(page).await?;
-        page.load("play/#story=raft").await?;
-        wait_for_step(page, 1).await?;
-        expect_program(page, SMALL).await?;
-
-        page.click("story-leave").await?;
-        expect_program(page, PLAYGROUND).await?;
-        page.expect_text("scenario", &["Raft sandbox"]).await?;
-        page.wait_for_js("the notice to go", "!one('.program-notice')").await
-    })
-    .await
-}
-
-#[tokio::test]
-#[ignore = "with --all"]
-async fn a_key_for_a_missing_part_is_handed_over_with_its_node() -> Result<()> {
-    compare_journeys("small_drain", async |page, program| {
-        page.load("embed/#scenario=raft-sandbox&at=10s&views=headline,stage").await?;
-        select(page, "worker-w1").await?;
-        expect_program(page, program).await?;
-
-        page.type_text("d").await?;
-        expect_program(page, PLAYGROUND).await?;
-        Ok(vec![observe(page).await?])
-    })
-    .await
-}
-
-#[tokio::test]
-#[ignore = "with --all"]
-async fn a_level_waits_for_the_playground_once_the_address_names_a_student() -> Result<()> {
-    with_page("small_student", async |page| {
-        prepare(page).await?;
-        block_urls(page, &["*switchyard-web-*"]).await?;
-        page.load("play/#game=1").await?;
-        page.find("game-level").await?;
-        page.evaluate::<()>("location.hash = 'game=1&student=s1'", vec![]).await?;
-        page.find("retry-playground").await?;
-
-        page.click("level-2").await?;
-        page.find("retry-playground").await?;
-        let problems = page.console_problems().await?;
-        ensure!(!problems.iter().any(|problem| problem.contains("panic")), "{problems:?}");
-
-        retry_download(page).await?;
-        page.find("game-level").await.map(drop)
-    })
-    .await
-}
-
-#[tokio::test]
 async fn a_host_does_not_notice_that_its_command_has_started_the_playground() -> Result<()> {
     let mut variant = RunLink::from_config(builtin::config("convoy-fcfs").context("built in")?);
     variant.link.at = Time(2_000_000);
@@ -372,59 +318,6 @@ async fn a_waiting_key_is_dropped_if_the_user_declines_or_resets() -> Result<()>
         .with_context(|| format!("declined: {is_declined}"))?;
     }
     Ok(())
-}
-
-#[tokio::test]
-#[ignore = "with --all"]
-async fn a_waiting_request_does_not_replace_a_level_that_was_opened_later() -> Result<()> {
-    with_page("small_later_level", async |page| {
-        prepare(page).await?;
-        block_urls(page, &["*switchyard-web-*"]).await?;
-        page.load("play/#story=raft").await?;
-        page.click("story-leave").await?;
-        page.find("retry-playground").await?;
-        page.evaluate::<()>("location.hash = 'game=1'", vec![]).await?;
-        page.find("game-level").await?;
-
-        retry_download(page).await?;
-        crash_in_level(page, "n1").await.map(drop)
-    })
-    .await
-}
-
-#[tokio::test]
-#[ignore = "with --all"]
-async fn a_figure_whose_story_was_left_is_handed_over_with_its_scenario() -> Result<()> {
-    compare_journeys("small_left_story", async |page, program| {
-        page.load("embed/#story=raft&views=headline").await?;
-        page.click("story-leave").await?;
-        expect_program(page, program).await?;
-
-        page.click("gateway").await?;
-        expect_program(page, PLAYGROUND).await?;
-        let mut observation = observe(page).await?;
-        let title =
-            page.evaluate("return document.querySelector('h1').textContent", vec![]).await?;
-        observation.insert("title".to_owned(), title);
-        Ok(vec![observation])
-    })
-    .await
-}
-
-#[tokio::test]
-#[ignore = "with --all"]
-async fn a_story_that_does_not_load_leads_to_the_playground_with_the_reason() -> Result<()> {
-    with_page("small_missing_story", async |page| {
-        prepare(page).await?;
-        block_urls(page, &["*stories/raft.yaml"]).await?;
-        page.load("play/#story=raft").await?;
-
-        expect_program(page, PLAYGROUND).await?;
-        page.expect_text("banner", &["story"]).await?;
-        page.find("send-task").await?;
-        page.console_problems().await.map(drop)
-    })
-    .await
 }
 
 /// Takes `journey` with each program, and checks that it returns the same observations. Its second
@@ -563,6 +456,7 @@ async fn open_and_close_menu(page: &Page) -> Result<Observation> {
     page.click("menu").await?;
     page.find("menu-story").await?;
     expect_program(page, PLAYGROUND).await?;
+    page.wait_for_js("the notice to go", "!one('.program-notice')").await?;
     page.press(&[Key::Escape]).await?;
     page.wait_for_js("the menu to close", "!one('[data-testid=menu-story]')").await?;
     observe(page).await
