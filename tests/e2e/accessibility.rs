@@ -141,7 +141,10 @@ return one !== null;"#;
 
 const RUN_AXE: &str = r#"
 const done = arguments[arguments.length - 1];
-axe.run(document, { resultTypes: ["violations"] }).then(
+// A text that is still fading in has too little contrast.
+const willEnd = (it) => it.playState === "running" && it.effect.getComputedTiming().endTime < Infinity;
+const ends = document.getAnimations().filter(willEnd).map((it) => it.finished);
+Promise.allSettled(ends).then(() => axe.run(document, { resultTypes: ["violations"] })).then(
   ({ violations }) => done(violations.flatMap(({ id, nodes }) =>
     nodes.map((node) => `${id}: ${node.html.slice(0, 200)}: ${node.failureSummary}`))),
   (error) => done([String(error)]));"#;
