@@ -139,6 +139,10 @@ impl Mode for Brief {
         }
     }
 
+    fn is_closable(&self, _: &Common) -> bool {
+        false
+    }
+
     /// Follows Undo and Redo to another design of the same brief.
     fn survives(&mut self, change: &RunChange, common: &mut Common) -> bool {
         let Some(exercise) = common.ui.exercise.clone() else { return false };

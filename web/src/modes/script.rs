@@ -153,9 +153,14 @@ impl Mode for EditorState {
         html! { <>{ view::editor(scene, self) } if shows_inspector { { inspector(scene) } }</> }
     }
 
+    fn is_closable(&self, common: &Common) -> bool {
+        common.ui.exercise.is_none()
+    }
+
     fn on_request(&mut self, request: &ModeRequest, common: &mut Common) -> Response {
         let Some(request) = request.get() else { return Response::Unchanged };
         match request {
+            ScriptRequest::Close if !self.is_closable(common) => {}
             ScriptRequest::Close => {
                 // The stage is the animated picture of the run.
                 common.ask(Effect::FocusSoon("stage"));

@@ -5,6 +5,7 @@ use crate::modes::jobs::{JobsRequest, PracticeRequest, SettingField};
 use crate::state::cluster::{ClusterDump, DumpSource};
 use crate::state::{Command, Dialog, Layout};
 use switchyard_api::clock::Time;
+use switchyard_api::jobs::table::Column;
 use switchyard_api::scenario::Input;
 use switchyard_view::own_raft::RaftAddress;
 
@@ -151,4 +152,34 @@ fn a_figure_never_writes_its_address() {
     }
     assert_eq!(browser.tab().history, [url]);
     assert!(browser.profile.runs.is_empty());
+}
+
+#[test]
+fn the_address_of_an_exercise_ends_a_race() {
+    let mut browser = Browser::open("play/#convoy-fcfs");
+    browser.send(Command::Race(true));
+    assert!(browser.ui().race.is_some());
+
+    browser.follow("play/#exercise=queues");
+    assert!(browser.ui().exercise.is_some() && browser.ui().race.is_none());
+}
+
+#[test]
+fn a_mode_that_its_exercise_would_reopen_stays_open() {
+    for (key, mode) in [("design-headroom", "brief"), ("write-shortest", "script")] {
+        let mut browser = Browser::open(&format!("play/?exercise={key}"));
+        browser.send(Command::CloseMode);
+        assert_eq!(browser.ui().mode.key, mode);
+    }
+}
+
+#[test]
+fn an_edited_table_is_no_practice_problem() {
+    let mut browser = Browser::open("play/#practice=rr");
+    let is_practice =
+        |browser: &Browser| browser.ui().mode.link_params.iter().any(|it| it.0 == "practice");
+    assert!(is_practice(&browser));
+
+    browser.request(JobsRequest::SetCell(0, Column::Name, "mine".to_owned()));
+    assert!(!is_practice(&browser));
 }

@@ -183,7 +183,8 @@ impl Page {
             let response =
                 self.modes.ask_top(&mut self.common, &mut |mode, common| match command {
                     Command::Mode(request) => mode.on_request(request, common),
-                    Command::CloseMode => Response::Close,
+                    Command::CloseMode if mode.is_closable(common) => Response::Close,
+                    Command::CloseMode => Response::Unchanged,
                     _ => mode.on_command(command, common),
                 });
             if response != Response::GiveWay {

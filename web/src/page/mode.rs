@@ -60,6 +60,12 @@ pub trait Mode {
         *change == RunChange::Revised
     }
 
+    /// Returns whether the user can close the mode and stay with the run. That is not so if the
+    /// run's address would open the mode again.
+    fn is_closable(&self, _: &Common) -> bool {
+        true
+    }
+
     /// Returns whether the previous mode waits behind this one, and returns when it is closed.
     fn suspends_others(&self) -> bool {
         false

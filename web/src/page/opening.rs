@@ -214,7 +214,12 @@ impl Common {
 
     fn open_exercise_at_address(&mut self, key: &str) -> bool {
         let opened = self.parse_exercise(key).and_then(|it| self.replace_run(it.into()));
-        opened.map_err(|detail| self.show_link_error(detail)).is_ok()
+        if let Err(detail) = opened {
+            self.show_link_error(detail);
+            return false;
+        }
+        self.end_race();
+        true
     }
 
     fn show_link_error(&mut self, detail: String) {

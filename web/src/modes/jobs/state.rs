@@ -193,7 +193,9 @@ impl JobTable {
         let old_settings = self.settings.clone();
         let old_method = self.method;
         if matches!(request, JobsRequest::SetCell(..) | JobsRequest::Paste(..)) {
+            // The table is now the user's own, and no longer that of a practice problem.
             self.rows_before_practice = None;
+            self.practice = None;
         }
 
         match request {
