@@ -356,7 +356,9 @@ impl Browser {
                 tab.answer_with(Command::ShowToast(on_success));
             }
             Effect::Fetch(url) => {
-                let path = url.replace(SITE, concat!(env!("CARGO_MANIFEST_DIR"), "/../static/"));
+                // The page fetches only stories.
+                let folder = concat!(env!("CARGO_MANIFEST_DIR"), "/../static/stories/");
+                let path = url.replace(&format!("{SITE}stories/"), folder);
                 let text = std::fs::read_to_string(path).map_err(|error| error.to_string());
                 tab.answer(Answer::Fetched(url, text));
             }
