@@ -10,7 +10,7 @@
 //! | module | what it is |
 //! | --- | --- |
 //! | `event`, `effect`, `mode`, `program` | what comes in; what goes out; what a mode and a program must supply |
-//! | `common` | the shared state |
+//! | `common` | the methods that every mode needs |
 //! | `machine`, `mode_stack` | the way of an event through the modes |
 //! | `runs`, `history`, `opening` | the one way to replace the run; the address that is written; the address that is read |
 //! | `autosave`, `recording` | the unsaved run; the recorded story |
@@ -48,12 +48,79 @@ mod time_travel;
 mod tools;
 
 pub use breadcrumb::describe_command;
-pub use common::Common;
 pub use effect::{Effect, HostMessage, Job, Timer, WorkerId};
 pub use event::{Answer, Device, Event, Focus};
 pub use files::summarise_messages;
 pub use frame_loop::PANEL_INTERVAL_MIN_MS;
-pub use machine::Page;
 pub use mode::{Mode, Opened, Opener, Opening, Response};
 pub use program::Program;
 pub use runs::{NewRun, RunChange};
+
+use crate::address::Address;
+use crate::shell::announcer::Announcer;
+use crate::state::knob::KnobComparison;
+use crate::state::{Command, Ui};
+use autosave::Autosave;
+use embedding::Embedding;
+use frame_loop::FrameClock;
+use hand_over::HandOver;
+use history::History;
+use mode_stack::ModeStack;
+use std::rc::Rc;
+use switchyard_api::scenario::RunConfig;
+use switchyard_view::frame::Frame;
+use switchyard_view::player::Player;
+
+/// The whole state of the page.
+pub struct Page {
+    common: Common,
+    modes: ModeStack,
+    clock: FrameClock,
+    /// The source of announcements for screen readers.
+    announcer: Announcer,
+}
+
+/// The run, and everything about the page that belongs to no mode.
+pub struct Common {
+    /// The player of the run. Another scenario comes only through [`Self::replace_run`].
+    pub player: Player,
+    /// The run's state at the displayed time.
+    pub frame: Frame,
+    /// The UI state.
+    pub ui: Rc<Ui>,
+    /// Comparison of the results before and after the knob (the scenario's parameter slider) was
+    /// moved. Updated with `frame`.
+    pub knob_comparison: KnobComparison,
+    /// The address as the page last read or wrote it.
+    pub address: Address,
+    /// The device at the time of the present event.
+    pub device: Device,
+    /// The ID of the element that takes the focus after the next rendering.
+    pub next_focus: Option<&'static str>,
+    /// Whether playback was paused because the tab was hidden.
+    pub should_resume: bool,
+    /// The requests and files that wait for the playground to take over.
+    pub hand_over: HandOver,
+
+    program: &'static dyn Program,
+    effects: Vec<Effect>,
+    /// The commands that are executed after the present event.
+    queue: Vec<Command>,
+    /// The change of the scenario that the modes have yet to learn of.
+    run_change: Option<RunChange>,
+    /// Whether the page has been rendered at least once.
+    is_shown: bool,
+    history: History,
+    autosave: Autosave,
+    embedding: Embedding,
+    /// Name of the file being read. A run that is opened in the meantime supersedes the file.
+    loading_file: Option<String>,
+    /// The note that names the chosen sheet, if the last file was a workbook with several.
+    sheet_note: Option<String>,
+    /// The worker of the race's sweep in progress, if any.
+    sweep_worker: Option<WorkerId>,
+    /// The scenario on whose missed goals a worker experiments, until the result arrives.
+    experiments: Option<(Rc<RunConfig>, WorkerId)>,
+    /// The number of workers that have been named so far.
+    worker_count: u32,
+}

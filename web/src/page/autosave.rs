@@ -1,7 +1,7 @@
 //! Persistence of runs: saves them, autosaves the tab's state, and offers to restore another tab's.
 //! The rules are in [`crate::state::saved`].
 
-use super::common::Common;
+use super::Common;
 use super::effect::{Effect, Job, Timer};
 use super::recording::STORY_FILE;
 use crate::state::offer::{Offer, SaveCommand};

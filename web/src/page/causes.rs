@@ -1,6 +1,6 @@
 //! Keeps the experiments on the causes of missed goals in step with the run that is shown.
 
-use super::common::Common;
+use super::Common;
 use super::effect::{Job, WorkerId};
 use crate::background::{WorkerJob, WorkerMessage};
 use std::rc::Rc;

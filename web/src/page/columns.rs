@@ -1,6 +1,6 @@
 //! Handling of imported tables whose column headings are not all recognised.
 
-use super::common::Common;
+use super::Common;
 use crate::state::Dialog;
 use crate::state::column_mapping::{ColumnDialog, Origin, Request};
 use std::rc::Rc;

@@ -1,6 +1,6 @@
 //! The commands that every program executes: playback, inputs, the picture and the page's chrome.
 
-use super::common::Common;
+use super::Common;
 use super::effect::Effect;
 use crate::state::offer::{SaveCommand, Takeover};
 use crate::state::picture::PictureRequest;

@@ -1,5 +1,6 @@
-//! The state that all modes share, and the ways in which they speak to the user and the browser.
+//! The ways in which modes use the shared state, and speak to the user and the browser.
 
+use super::Common;
 use super::autosave::Autosave;
 use super::effect::{Effect, HostMessage, Job, Timer, WorkerId};
 use super::embedding::Embedding;
@@ -7,7 +8,6 @@ use super::event::Device;
 use super::hand_over::HandOver;
 use super::history::History;
 use super::program::Program;
-use super::runs::RunChange;
 use crate::address::Address;
 use crate::background::WorkerJob;
 use crate::state::draft::{Draft, DraftEdit, DraftId};
@@ -15,8 +15,6 @@ use crate::state::knob::KnobComparison;
 use crate::state::storage::Storage;
 use crate::state::{Banner, Command, Scene, Ui};
 use std::rc::Rc;
-use switchyard_api::scenario::RunConfig;
-use switchyard_view::frame::Frame;
 use switchyard_view::player::Player;
 use switchyard_view::story::Limits;
 use switchyard_view::text::Text;
@@ -26,51 +24,6 @@ use yew::Callback;
 const TOAST_DURATION_MS: u32 = 2_600;
 /// Time limit for finding a step of a story, in milliseconds.
 const STORY_SEARCH_LIMIT_MS: f64 = 4_000.0;
-
-/// The run, and everything about the page that belongs to no mode.
-pub struct Common {
-    /// The player of the run. Another scenario comes only through [`Self::replace_run`].
-    pub player: Player,
-    /// The run's state at the displayed time.
-    pub frame: Frame,
-    /// The UI state.
-    pub ui: Rc<Ui>,
-    /// Comparison of the results before and after the knob (the scenario's parameter slider) was
-    /// moved. Updated with `frame`.
-    pub knob_comparison: KnobComparison,
-    /// The address as the page last read or wrote it.
-    pub address: Address,
-    /// The device at the time of the present event.
-    pub device: Device,
-    /// The ID of the element that takes the focus after the next rendering.
-    pub next_focus: Option<&'static str>,
-    /// Whether playback was paused because the tab was hidden.
-    pub should_resume: bool,
-    /// The requests and files that wait for the playground to take over.
-    pub hand_over: HandOver,
-
-    pub(super) program: &'static dyn Program,
-    pub(super) effects: Vec<Effect>,
-    /// The commands that are executed after the present event.
-    pub(super) queue: Vec<Command>,
-    /// The change of the scenario that the modes have yet to learn of.
-    pub(super) run_change: Option<RunChange>,
-    /// Whether the page has been rendered at least once.
-    pub(super) is_shown: bool,
-    pub(super) history: History,
-    pub(super) autosave: Autosave,
-    pub(super) embedding: Embedding,
-    /// Name of the file being read. A run that is opened in the meantime supersedes the file.
-    pub(super) loading_file: Option<String>,
-    /// The note that names the chosen sheet, if the last file was a workbook with several.
-    pub(super) sheet_note: Option<String>,
-    /// The worker of the race's sweep in progress, if any.
-    pub(super) sweep_worker: Option<WorkerId>,
-    /// The scenario on whose missed goals a worker experiments, until the result arrives.
-    pub(super) experiments: Option<(Rc<RunConfig>, WorkerId)>,
-    /// The number of workers that have been named so far.
-    worker_count: u32,
-}
 
 impl Common {
     pub(super) fn new(

@@ -1,6 +1,6 @@
 //! Request handling for an opened database of stored runs.
 
-use super::common::Common;
+use super::Common;
 use crate::dialogs::database::truncate;
 use crate::state::database::Request;
 use crate::state::{Banner, Dialog};

@@ -1,10 +1,9 @@
 //! An embedded figure: it starts from the options in its address, and reports its events to the
 //! page that hosts it.
 
-use super::common::Common;
 use super::effect::Effect;
-use super::machine::Page;
 use super::mode::Opening;
+use super::{Common, Page};
 use crate::address::encode;
 use crate::state::{Layout, Ui, share};
 use std::rc::Rc;

@@ -1,6 +1,6 @@
 //! The exercise that a run is for: finding it, restarting it, and grading the user's inputs.
 
-use super::common::Common;
+use super::Common;
 use super::opening::STUDENT_ID_KEY;
 use crate::state::exercise::ActiveExercise;
 use std::mem::discriminant;

@@ -1,6 +1,6 @@
 //! Handling of a file that is opened as a run.
 
-use super::common::Common;
+use super::Common;
 use super::effect::{Effect, Job, Timer};
 use crate::state::Banner;
 use crate::state::column_mapping::{ColumnDialog, Origin};

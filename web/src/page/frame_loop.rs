@@ -1,7 +1,7 @@
 //! Animation frames, and how their time is divided between simulating, precomputing the end of the
 //! run and drawing.
 
-use super::common::Common;
+use super::Common;
 use crate::state::share::divergence_banner;
 use switchyard_api::clock::Duration;
 use switchyard_view::player::Player;

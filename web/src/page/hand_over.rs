@@ -6,7 +6,7 @@
 
 mod taking;
 
-use super::machine::Page;
+use super::Page;
 use crate::shell::host_messages::HostRequest;
 use crate::state::Dialog;
 use crate::state::offer::Takeover;

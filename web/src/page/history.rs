@@ -1,6 +1,6 @@
 //! Writes the page's state into the address, so that a reload, Back and Forward return to it.
 
-use super::common::Common;
+use super::Common;
 use super::effect::{Effect, Timer};
 use crate::state::offer::Offer;
 use crate::state::share;

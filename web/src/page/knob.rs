@@ -1,7 +1,7 @@
 //! Handling of the knob, a control that reruns the scenario with the same seed and a different
 //! value of one parameter.
 
-use super::common::Common;
+use super::Common;
 use crate::state::knob::{KnobState, is_same_run};
 use switchyard_api::scenario::RunConfig;
 use switchyard_view::library::OpenError;

@@ -1,7 +1,6 @@
 //! The way of an event: through the open mode, the program's other modes, and the common state.
 
 use super::breadcrumb::describe_command;
-use super::common::Common;
 use super::effect::{Effect, HostMessage, Timer};
 use super::event::{Answer, Device, Event};
 use super::frame_loop::{FrameClock, TickResult};
@@ -9,6 +8,7 @@ use super::mode::{Mode, Opening, Response};
 use super::mode_stack::ModeStack;
 use super::opening::opening_player;
 use super::program::Program;
+use super::{Common, Page};
 use crate::address::Address;
 use crate::panic_report;
 use crate::shell::announcer::Announcer;
@@ -23,15 +23,6 @@ use switchyard_view::embed::host_messages::{HostCommand, state_json};
 use switchyard_view::text::{Lang, pseudo_locale};
 use switchyard_view::theme::Theme;
 use yew::Callback;
-
-/// The whole state of the page.
-pub struct Page {
-    pub(super) common: Common,
-    pub(super) modes: ModeStack,
-    clock: FrameClock,
-    /// The source of announcements for screen readers.
-    announcer: Announcer,
-}
 
 impl Page {
     /// Creates the page of `program` at `address`, before it has opened anything. `stored` has the

@@ -3,7 +3,7 @@
 //! Races, comparisons, exercises, presentations and the recorder are no modes. They belong to the
 //! run, and combine with several modes.
 
-use super::common::Common;
+use super::Common;
 use super::event::Answer;
 use super::runs::RunChange;
 use crate::state::mode::{ModeFacts, ModeRequest};

@@ -1,6 +1,6 @@
 //! The open modes, and the one place that opens and closes them.
 
-use super::common::Common;
+use super::Common;
 use super::event::Answer;
 use super::mode::{Mode, Opened, Opening, Response};
 use super::runs::RunChange;

@@ -1,11 +1,10 @@
 //! Opens what an address names: a mode, a link to a run, a built-in scenario or an exercise. A new
 //! tab, a reload, Back and Forward all come this way.
 
-use super::common::Common;
 use super::effect::Effect;
-use super::machine::Page;
 use super::mode::Opening;
 use super::runs::RunChange;
+use super::{Common, Page};
 use crate::address::Address;
 use crate::state::cluster::ClusterDump;
 use crate::state::share::{self, LinkParams};

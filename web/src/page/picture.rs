@@ -1,6 +1,6 @@
 //! The cards and marks on the picture, and the pause that lasts while a card is open.
 
-use super::common::Common;
+use super::Common;
 use super::effect::Effect;
 use crate::state::SelectedItem;
 use crate::state::picture::{PictureRequest, worker_of};

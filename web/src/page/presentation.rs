@@ -1,7 +1,7 @@
 //! Request handling for presentation mode. The mode uses fullscreen if the browser allows it, and
 //! ends when fullscreen does.
 
-use super::common::Common;
+use super::Common;
 use super::effect::Job;
 use crate::state::present::{PresentRequest, Presentation};
 use crate::state::{Dialog, Direction, Pane};

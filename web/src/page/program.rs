@@ -1,6 +1,6 @@
 //! The interface of a program. The programs themselves are in [`crate::programs`].
 
-use super::common::Common;
+use super::Common;
 use super::event::Answer;
 use super::mode::Opener;
 use crate::shell::host_messages::HostRequest;

@@ -2,7 +2,7 @@
 //! player (the page's playback engine) runs the lanes, and a background worker runs the load sweep,
 //! which repeats the race at several loads.
 
-use super::common::Common;
+use super::Common;
 use super::effect::Job;
 use crate::background::{SweepStatus, WorkerMessage};
 use crate::state::race::{LaneRequest, Race, SweepRequest};

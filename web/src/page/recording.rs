@@ -1,6 +1,6 @@
 //! The recorder of stories. Its story is a draft, so it outlasts the form, the run and the tab.
 
-use super::common::Common;
+use super::Common;
 use super::effect::Job;
 use crate::state::draft::{Draft, DraftEdit, DraftId};
 use crate::state::recorder::{Recorder, RecorderRequest, StoryEdit};

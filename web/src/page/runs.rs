@@ -1,8 +1,8 @@
 //! The three ways in which the scenario changes. Only [`Common::replace_run`] leaves the user's
 //! work, so it alone sets that work aside and begins an entry in the browser's history.
 
+use super::Common;
 use super::builtin::identify_builtin;
-use super::common::Common;
 use crate::panic_report;
 use crate::state::exercise::ActiveExercise;
 use crate::state::offer::Takeover;

@@ -1,6 +1,6 @@
 //! Handling of undo and redo, branches, jumps and breakpoints.
 
-use super::common::Common;
+use super::Common;
 use crate::dialogs::branches::action_label;
 use crate::dialogs::breakpoints::category_text;
 use crate::state::{Banner, Dialog, Direction, Pane, SelectedItem};

@@ -1,7 +1,7 @@
 //! The commands and answers of the playground's tools: scenarios and files, time travel, races,
 //! panels and saved runs.
 
-use super::common::Common;
+use super::Common;
 use super::effect::{Effect, Job, Timer};
 use super::event::Answer;
 use crate::state::draft::{DraftEdit, DraftId};

@@ -1,8 +1,8 @@
 //! The playground's side of the hand-over: it continues from another program's state.
 
 use super::{Request, State};
+use crate::page::Page;
 use crate::page::effect::Effect;
-use crate::page::machine::Page;
 use crate::page::mode::Opening;
 use crate::state::action::ActionContext;
 use crate::state::offer::SaveCommand;
