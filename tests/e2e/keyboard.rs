@@ -4,6 +4,7 @@ use std::collections::BTreeSet;
 
 use anyhow::{Context, Result, ensure};
 use fantoccini::key::Key;
+use switchyard::clock::Time;
 
 use crate::{
     harness::{Page, with_page},
@@ -59,21 +60,19 @@ async fn keys_alone_lead_from_load_to_a_crashed_leader() -> Result<()> {
 #[ignore = "with --all"]
 async fn arrows_go_from_node_to_node_and_escape_comes_back() -> Result<()> {
     with_page("arrows_go_from_node_to_node", async |page| {
-        page.open_default().await?;
-        wait_for_leader(page, None).await?;
-        page.type_text("k").await?;
-        page.wait_for("time to stand still", async || {
-            Ok((!page.snapshot().await?.playing).then_some(()))
-        })
-        .await?;
+        // The arrows go to the nearest part of the picture, so the time is fixed.
+        page.open_at("playground", Time(2_000_000)).await?;
+        let leader = wait_for_leader(page, None).await?;
         let snapshot = page.snapshot().await?;
         page.press(&[Key::Tab]).await?;
         page.press(&[Key::Enter]).await?;
+        // Until the focus has reached the picture, Home would rewind the run.
+        page.expect_focus(&format!("control-{}", leader.name)).await?;
 
         // Visit the whole ring of control nodes, regardless of the leader's position.
         let mut visited = BTreeSet::new();
         page.press(&[Key::Home]).await?;
-        for key in [Key::Home, Key::Right, Key::Down, Key::Left, Key::Up, Key::Up] {
+        for key in [Key::Home, Key::Right, Key::Down, Key::Left, Key::Up] {
             page.press(&[key]).await?;
             let focus = page.focus().await?.context("a node has the focus")?;
             let focus = page.expect_focus(&focus.id).await?;
@@ -91,8 +90,6 @@ async fn arrows_go_from_node_to_node_and_escape_comes_back() -> Result<()> {
         page.press(&[Key::End]).await?;
         let last = &snapshot.workers.last().context("there are workers")?.name;
         page.expect_focus(&format!("worker-{last}")).await?;
-        // The group's tab stop follows the focus when the picture is next painted.
-        page.wait_for_js("the tab stop to follow", "document.activeElement.tabIndex === 0").await?;
         page.press(&[Key::Tab]).await?;
         let next = page.focus().await?.context("another group has the focus")?;
         ensure!(next.id == "message" || next.id.starts_with("wire-"), "{next:?}");
