@@ -75,7 +75,7 @@ pub use input::{
     ALL_PEERS, All, CLIENT_PREFIX, ControlReadMode, DirectedLink, FOLLOWER, GATEWAY, Impair, Input,
     LEADER, MembershipMethod, OTHER_CONTROL_NODES, Rollout, SINGLE_CONTROL_NODE, Slow, Step,
 };
-pub use intervention::Intervention;
+pub use intervention::{Intervention, check_load_change};
 pub use metric::{BATCH_METRICS, DISK_METRICS, ELASTIC_METRICS, RESILIENCE_METRICS, RUN_METRICS};
 pub use multiprogramming::{AdmissionOrder, Multiprogramming};
 pub use notes::Note;

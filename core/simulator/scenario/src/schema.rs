@@ -149,6 +149,7 @@ impl JsonSchema for Step {
     fn json_schema(generator: &mut SchemaGenerator) -> Schema {
         let mut at = generator.subschema_for::<Time>().to_value();
         at["description"] = json!("Time of the step.");
+        let load_change = generator.subschema_for::<crate::intervention::LoadChange>().to_value();
         let mut schema = Input::json_schema(generator);
         let inputs = schema
             .get_mut("oneOf")
@@ -160,6 +161,14 @@ impl JsonSchema for Step {
             "type": "object",
             "properties": {"flush": {"type": "string"}},
             "required": ["flush"],
+            "additionalProperties": false,
+        }));
+        inputs.push(json!({
+            "description": "Scales the arrival rate of sources, and leaves the sizes of their tasks \
+                            alone. Bursts, cycles and the rows of a table keep their times.",
+            "type": "object",
+            "properties": {"set_load": load_change},
+            "required": ["set_load"],
             "additionalProperties": false,
         }));
         for input in inputs {

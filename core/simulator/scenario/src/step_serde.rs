@@ -3,6 +3,7 @@
 
 #![allow(clippy::disallowed_names, reason = "`way` is a released field")]
 
+use super::intervention::LoadChange;
 use super::{
     All, Client, ControlReadMode, DirectedLink, Errors, Impair, Input, Intervention,
     MembershipMethod, NodeSpec, Rollout, Slow, Step, Submit, TimedCondition,
@@ -36,12 +37,14 @@ macro_rules! inputs {
             at: Time,
             $($(#[cfg_attr($small, serde(skip))])? $key: Option<payload!(type $Variant $payload)>,)+
             flush: Option<String>,
+            set_load: Option<LoadChange>,
         }
 
         impl Fields {
             fn into_inputs(self) -> impl Iterator<Item = Input> {
                 let flush = self.flush.map(|target| Intervention::FlushCache(&target).into());
-                [$(self.$key.map(payload!(read $Variant $payload)),)+ flush].into_iter().flatten()
+                let set_load = self.set_load.map(Input::from);
+                [$(self.$key.map(payload!(read $Variant $payload)),)+ flush, set_load].into_iter().flatten()
             }
         }
 
@@ -175,6 +178,10 @@ impl Serialize for Step {
         map.serialize_entry("at", &self.at)?;
         match self.input.intervention() {
             Some(Intervention::FlushCache(target)) => map.serialize_entry("flush", target)?,
+            Some(Intervention::SetLoad { percent, class }) => {
+                let change = LoadChange { percent, class: class.map(str::to_owned) };
+                map.serialize_entry("set_load", &change)?;
+            }
             _ => write_input(&self.input, &mut map)?,
         }
         map.end()

@@ -231,6 +231,7 @@ table! {
     "connection-pool",
     "consumer-backlog",
     "calls-without-leader",
+    "scheduling-sandbox",
 }
 
 /// Lists scenarios by their keys.

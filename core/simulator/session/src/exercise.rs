@@ -361,6 +361,10 @@ fn consecutive_seeds(first: u64, count: u32) -> Vec<u64> {
 
 /// Returns the name of `input` in a scenario's script.
 fn input_name(input: &Input) -> String {
+    // An exercise that allows `cancel` must not let a student lower the load.
+    if matches!(input.intervention(), Some(Intervention::SetLoad { .. })) {
+        return "set_load".to_owned();
+    }
     match serde_json::to_value(input) {
         Ok(serde_json::Value::Object(fields)) => fields.keys().next().cloned().unwrap_or_default(),
         Ok(serde_json::Value::String(name)) => name,

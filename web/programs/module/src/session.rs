@@ -199,7 +199,7 @@ impl Session {
     pub fn act(
         &mut self,
         #[wasm_bindgen(
-            unchecked_param_type = "string | Input | { flush: string }",
+            unchecked_param_type = "string | Input | { flush: string } | { set_load: LoadChange }",
             param_description = "what to do"
         )]
         what: JsValue,

@@ -141,6 +141,55 @@ impl ArrivalSampler {
             Process::Table(table) => table.next(now, rng),
         }
     }
+
+    /// Changes the rate from one multiple of the rate of `original` to another, and returns the time
+    /// that replaces the `pending` arrival. Bursts, cycles and the rows of a table keep their times.
+    #[doc(hidden)]
+    pub fn rescale(
+        &mut self,
+        original: &Self,
+        [old_factor, factor]: [f64; 2],
+        now: Time,
+        pending: Time,
+        rng: &mut Rng,
+    ) -> Time {
+        let scale = |micros: u64| (micros as f64 / factor + 0.5) as u64;
+        match (&mut self.0, &original.0) {
+            (Process::Poisson(gaps), Process::Poisson(written)) => {
+                gaps.mean = written.mean / factor
+            }
+            (Process::Deterministic { every }, Process::Deterministic { every: written }) => {
+                every.0 = scale(written.0).max(1);
+            }
+            (Process::Uniform { low, span }, &Process::Uniform { low: from, span: count }) => {
+                // Gaps that were all zero would stop the clock.
+                let high = scale(from + count - 1).clamp(1, LONGEST_MICROS);
+                *low = scale(from).min(high);
+                *span = high - *low + 1;
+            }
+            // The pending arrival may begin the next burst, and must not move into the pause.
+            (Process::Bursty { gaps, .. }, Process::Bursty { gaps: written, .. }) => {
+                gaps.mean = written.mean / factor;
+                return pending;
+            }
+            // These two processes have no memory, so the next arrival can be drawn again.
+            (Process::Diurnal { gaps, .. }, Process::Diurnal { gaps: written, .. }) => {
+                gaps.mean = written.mean / factor;
+                return self.next(now, rng);
+            }
+            (Process::Table(table), _) => {
+                table.restart_with_factor(factor);
+                return self.next(now, rng);
+            }
+            _ => return pending,
+        }
+
+        if pending == Time::NEVER {
+            return self.next(now, rng);
+        }
+        let rest = pending.since(now).0 as f64 * old_factor / factor;
+        time_or_never(now.0.saturating_add((rest + 0.5) as u64))
+    }
 }
 
 /// Returns the next arrival of an on-off process, which begins with a burst. The rest of a gap is

@@ -186,17 +186,27 @@ pub(super) struct TableSampler {
     index: usize,
     /// The time of the latest arrival within the segment at `index`, before rounding.
     offset: f64,
+    /// The factor by which every rate of the table is multiplied.
+    factor: f64,
 }
 
 impl TableSampler {
     pub fn new(table: &RateTable) -> Self {
-        Self { segments: Arc::new(table.segments().collect()), index: 0, offset: 0.0 }
+        Self { segments: Arc::new(table.segments().collect()), index: 0, offset: 0.0, factor: 1.0 }
+    }
+
+    /// Multiplies the table's rates by `factor`, and forgets the latest arrival, which may not have
+    /// happened yet.
+    pub fn restart_with_factor(&mut self, factor: f64) {
+        self.index = 0;
+        self.offset = 0.0;
+        self.factor = factor;
     }
 
     /// Returns the first arrival from `now` on, or [`Time::NEVER`] if there is none.
     #[inline(never)]
     pub fn next(&mut self, now: Time, rng: &mut Rng) -> Time {
-        let mut area = Ziggurat::tables().exponential(rng);
+        let mut area = Ziggurat::tables().exponential(rng) / self.factor;
         while let Some(segment) = self.segments.get(self.index) {
             let from = self.offset.max(segment.offset_of(now)).min(segment.length);
             let available = segment.area(from, segment.length);

@@ -173,6 +173,10 @@ fn describe(input: &Input) -> (Option<CauseKind>, Template, String) {
         _ if let Some(Intervention::FlushCache(target)) = input.intervention() => {
             return trigger(CauseKind::Flush, target);
         }
+        _ if let Some(Intervention::SetLoad { percent, .. }) = input.intervention() => (
+            &["the change of the load to {0} % at {1}", "负载在 {1} 时变为 {0}%"],
+            percent.to_string(),
+        ),
         Input::Crash(node) => return trigger(CauseKind::Crash, node),
         Input::Pause(node) => return trigger(CauseKind::Pause, node),
         Input::Stall(stall) => return trigger(CauseKind::Pause, &stall.node),

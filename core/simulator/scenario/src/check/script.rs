@@ -94,6 +94,12 @@ pub(super) fn check(
             input if let Some(Intervention::FlushCache(target)) = input.intervention() => {
                 known_names.check_class_or_worker("flush", target, step.at)
             }
+            input if let Some(Intervention::SetLoad { percent, class }) = input.intervention() => {
+                let has_source = scenario.workload.iter().any(|source| {
+                    source.arrivals.is_some() && class.is_none_or(|class| class == source.class)
+                });
+                crate::check_load_change(percent, class, has_source)
+            }
             input if input.intervention().is_some() => Ok(()),
             Input::Crash(name) => known_names.check_worker_or_control("crash", name, step.at),
             Input::Restart(name) => known_names.check_worker_or_control("restart", name, step.at),

@@ -187,6 +187,12 @@ impl TaskFlow {
         [mean(flow.closed.waiting, flow.open.waiting), mean(flow.closed.running, flow.open.running)]
     }
 
+    /// Returns the time that all tasks together have waited until `now`, in seconds.
+    pub(crate) fn seconds_waited(&self, now: Time) -> f64 {
+        let pending = u128::from(self.waiting) * u128::from(now.since(self.integrated_until).0);
+        (self.closed.waiting + u128::from(self.open.waiting) + pending) as f64 / 1e6
+    }
+
     /// Returns the time series up to `now`.
     pub fn series(&self, now: Time) -> Series {
         let mut flow = self.clone();

@@ -22,6 +22,9 @@ pub(super) struct Statistics {
     pub counts: Counts,
     /// The numbers of waiting and running tasks over time.
     pub flow: TaskFlow,
+    /// The tasks on their way from a client to the control plane, which `flow` counts as waiting.
+    /// They are tracked only if regions can make that way long.
+    pub inbound: Option<Box<TaskFlow>>,
     /// Whether the run has a warm-up whose end has not been handled.
     pub is_warm_up_pending: bool,
     /// [`Self::task_times`] at the end of the warm-up, once that is over.
@@ -103,6 +106,7 @@ impl Statistics {
         let tenants = setup.tenants.len();
         let groups = setup.classes.len() + tenants;
         Self {
+            inbound: (setup.regions.len() > 1).then(Box::default),
             is_warm_up_pending: setup.warm_up_end > Time::ZERO,
             by_class: vec![ClassStats::default(); setup.classes.len()],
             backlogs: vec![BacklogMeter::new(setup.warm_up_end); setup.classes.len()],
@@ -121,6 +125,21 @@ impl Statistics {
         self.counts.arrived += 1;
         self.first_arrival.get_or_insert(now);
         self.flow.wait(now);
+        if let Some(inbound) = &mut self.inbound {
+            inbound.wait(now);
+        }
+    }
+
+    /// Counts a task whose submission the control plane records at `now`.
+    #[inline]
+    pub fn record_submission(&mut self, now: Time) {
+        self.counts.submits_applied += 1;
+        // A control plane whose disks have lost a submission may record it again.
+        if let Some(inbound) = &mut self.inbound
+            && inbound.waiting() > 0
+        {
+            inbound.leave(now);
+        }
     }
 
     /// Takes `task` out of its class's backlog, if it is there. Call this before the task starts

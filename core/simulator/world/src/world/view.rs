@@ -14,6 +14,7 @@
 //! | `prediction` | the effects that a message in flight will have |
 //! | `backlog` | the tasks that the gateway holds |
 //! | `queue_state` | sort keys, time slices and waits of single tasks |
+//! | `queueing` | the waits of all tasks, without their way from another region |
 
 pub(super) mod summary;
 pub(super) mod control;
@@ -26,4 +27,5 @@ mod message;
 mod prediction;
 mod backlog;
 mod queue_state;
+mod queueing;
 mod unserved;

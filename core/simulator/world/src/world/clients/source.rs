@@ -11,7 +11,7 @@ use crate::world::clients::flags::TaskFlags;
 use crate::world::clients::keys::TaskKey;
 use crate::world::network::message::MessageBody;
 use crate::world::scheduler::task_progress::Progress;
-use crate::world::setup::{Setup, TaskAttributes};
+use crate::world::setup::{Setup, TaskAttributes, TaskGenerator};
 use crate::world::timeline::Timeline;
 use crate::world::{Timer, World};
 use std::collections::{BTreeMap, VecDeque};
@@ -278,6 +278,11 @@ struct SourceState {
     sent: u64,
     /// The index of the next task among those that the scenario lists explicitly.
     cursor: u32,
+    /// The arrival rate, in percent of the one that the scenario gives.
+    load_percent: u32,
+    /// The time of the next generated task, even if that is after the source's end. It is `None`
+    /// once the source has reached its limit.
+    pending: Option<Time>,
 }
 
 /// The sources of the workload, in the order of the scenario.
@@ -302,6 +307,8 @@ impl Sources {
                 key_rng: stream("keys"),
                 sent: 0,
                 cursor: 0,
+                load_percent: 100,
+                pending: None,
             }
         };
         u16::try_from(setup.sources.len())
@@ -322,19 +329,64 @@ impl Sources {
             let at = match (&source_setup.generator, source_setup.listed_tasks.first()) {
                 (Some(generator), _) => {
                     let state = &mut self.states[source as usize];
-                    state
+                    state.pending = state
                         .arrivals
                         .as_mut()
-                        .map(|arrivals| arrivals.next(generator.start, &mut state.arrival_rng))
+                        .map(|arrivals| arrivals.next(generator.start, &mut state.arrival_rng));
+                    state.pending
                 }
                 (None, first) => first.map(|task| task.arrival),
             };
             schedule_arrival(source, at, setup, timeline);
         }
     }
+
+    /// Sets the arrival rate of the sources of `class`, or of all, to `percent` of their own.
+    pub fn set_load(
+        &mut self,
+        percent: u32,
+        class: Option<&str>,
+        setup: &Setup,
+        timeline: &mut Timeline,
+    ) {
+        for (index, generator) in generators(class, setup) {
+            let state = &mut self.states[index];
+            let old_percent = std::mem::replace(&mut state.load_percent, percent);
+            let (Some(arrivals), Some(pending)) = (&mut state.arrivals, state.pending) else {
+                continue;
+            };
+            let now = timeline.now.max(generator.start);
+            if old_percent == percent || now > generator.end {
+                continue;
+            }
+
+            let factors = [old_percent, percent].map(|percent| f64::from(percent) / 100.0);
+            let rng = &mut state.arrival_rng;
+            state.pending = Some(arrivals.rescale(&generator.arrivals, factors, now, pending, rng));
+            timeline.event_queue.remove_matching(Timer::Arrival(index as u16));
+            schedule_arrival(index as u16, state.pending, setup, timeline);
+        }
+    }
+}
+
+/// Returns the index and the generator of each source of `class`, or of any class, that has one.
+pub(in crate::world) fn generators<'a>(
+    class: Option<&'a str>,
+    setup: &'a Setup,
+) -> impl Iterator<Item = (usize, &'a TaskGenerator)> {
+    setup.sources.iter().enumerate().filter_map(move |(index, source)| {
+        let is_selected = class.is_none_or(|class| *class == *setup.classes[source.class.index()]);
+        if is_selected { Some((index, source.generator.as_ref()?)) } else { None }
+    })
 }
 
 impl World {
+    /// Returns the arrival rate of the source with this `index`, in percent of the one that the
+    /// scenario gives. Only `set_load` changes it.
+    pub fn load_percent(&self, index: usize) -> Option<u32> {
+        Some(self.sources.states.get(index)?.load_percent)
+    }
+
     #[inline]
     pub(in crate::world) fn on_arrival(&mut self, source: u16, sink: &mut AnySink<'_>) {
         let index = source as usize;
@@ -352,6 +404,7 @@ impl World {
                 }
                 _ => None,
             };
+            state.pending = next;
 
             let mut attributes = setup.attributes;
             if let Some(keys) = &generator.keys {

@@ -116,7 +116,7 @@ impl World {
 
         let event = match *command {
             Command::Submit { task, .. } => {
-                self.stats.counts.submits_applied += 1;
+                self.stats.record_submission(self.timeline.now);
                 if self.control_plane.is_replicated()
                     && let Some(task) = self.tasks.get_mut(task)
                 {

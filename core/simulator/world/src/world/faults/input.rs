@@ -2,6 +2,7 @@
 
 use crate::ledger::Command;
 use crate::world::World;
+use crate::world::clients::source::generators;
 use crate::world::network::message::MessageBody;
 use crate::world::scheduler::policies::{ActivePolicies, PolicyChoice};
 use crate::world::setup::Setup;
@@ -13,7 +14,7 @@ use crate::world::workers::worker::Worker;
 use std::sync::Arc;
 use switchyard_base::ids::{NodeId, ReplicaId, Resources, Seq, Speed};
 use switchyard_consensus::ProtocolParams as _;
-use switchyard_scenario::{Input, Intervention, NodeSpec, Slow, Submit};
+use switchyard_scenario::{Input, Intervention, NodeSpec, Slow, Submit, check_load_change};
 use switchyard_text::{Phrase, localise, phrase};
 use switchyard_trace::trace::{AnySink, EventKind, PolicyFamily, Site};
 
@@ -176,6 +177,10 @@ impl World {
         }
         if let Some(Intervention::FlushCache(name)) = input.intervention() {
             return self.sites().flush_targets(name).map(drop);
+        }
+        if let Some(Intervention::SetLoad { percent, class }) = input.intervention() {
+            let has_source = generators(class, &self.setup).next().is_some();
+            return check_load_change(percent, class, has_source).map_err(|it| it.message);
         }
 
         let verdict = self

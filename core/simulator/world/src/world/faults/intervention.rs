@@ -1,4 +1,5 @@
-//! Interventions: delaying a message, mending one link, and cancelling the scripted faults.
+//! Interventions: delaying a message, mending one link, flushing a cache, changing the load, and
+//! cancelling the scripted faults.
 
 use crate::world::context::read_context;
 use crate::world::control::plane::ControlPlane;
@@ -59,6 +60,9 @@ impl World {
             }
             Intervention::FlushCache(name) => {
                 self.extensions.flush_caches(name, &read_context!(self))
+            }
+            Intervention::SetLoad { percent, class } => {
+                self.sources.set_load(percent, class, &self.setup, &mut self.timeline)
             }
             Intervention::CancelFaults => {
                 self.inputs.cancel_faults(&self.setup, &mut self.timeline)

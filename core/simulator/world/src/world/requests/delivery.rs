@@ -121,7 +121,7 @@ impl World {
         cause: Option<Seq>,
         sink: &mut AnySink<'_>,
     ) {
-        self.stats.counts.submits_applied += 1;
+        self.stats.record_submission(self.timeline.now);
         let is_elastic = self.extensions.is_elastic();
         let requests = self.extensions.expect_requests_mut();
         let Some(attempt) = requests.attempts.get_mut(task) else { return };
