@@ -108,6 +108,20 @@ fn term_and_class_colours_are_distinct_with_any_kind_of_colour_vision() {
 }
 
 #[test]
+fn waiting_running_and_ghostly_tasks_are_distinct_with_any_kind_of_colour_vision() {
+    for (name, theme) in themes() {
+        for (vision, matrix) in &VISIONS {
+            let [waiting, running, ghost] = ["waiting", "class-0", "line-strong"]
+                .map(|token| perceived(colour(&theme, token), matrix));
+            for (first, second) in [(waiting, running), (waiting, ghost), (running, ghost)] {
+                let difference = first.difference(second);
+                assert!(difference >= MIN_DIFFERENCE, "{name}, {vision}: {difference}");
+            }
+        }
+    }
+}
+
+#[test]
 fn no_term_or_class_has_the_red_of_a_fault() {
     /// The chroma below which a colour is a grey or a brown, whatever its hue.
     const VIVID_CHROMA: f32 = 35.0;
@@ -163,6 +177,7 @@ fn text_has_a_contrast_of_4_5_and_marks_have_3_in_every_theme() {
             ("ink", "accent-wash"),
             ("ink", "bad-wash"),
             ("bad", "bad-wash"),
+            ("ink", "waiting"),
         ];
         for (text, tint) in tinted_pairs {
             assert_contrast(4.5, text, tint);

@@ -6,6 +6,7 @@
 
 pub mod caption;
 mod accessibility;
+pub mod balance_controls;
 mod card;
 mod card_position;
 pub mod focus;
@@ -29,6 +30,7 @@ use yew::{Html, html};
 pub fn stage(scene: &Scene) -> Html {
     html! {
         <section class="stage" id="stage" data-testid="stage" aria-label={scene.translate(Text::Stage)} tabindex="-1">
+            { scene.extras.stage_controls(scene) }
             { scene.extras.system_picture(scene).unwrap_or_else(|| picture::picture(scene)) }
             { hint::row(scene) }
             { scene.extras.dashboards(scene) }

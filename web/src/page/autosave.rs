@@ -50,6 +50,7 @@ fn is_edit(command: &Command) -> bool {
     matches!(
         command,
         Command::ApplyInput(_)
+            | Command::ApplyInputs(_)
             | Command::SendTask
             | Command::TryPolicy(_)
             | Command::Fork

@@ -20,6 +20,9 @@ pub fn describe_command(command: &Command) -> String {
         Command::AutoSpeed => "speed auto",
         Command::SwitchBranch(branch) => return format!("branch {}", branch.0),
         Command::ApplyInput(input) | Command::TryPolicy(input) => return describe_input(input),
+        Command::ApplyInputs(inputs) => {
+            return inputs.iter().map(describe_input).collect::<Vec<_>>().join(", ");
+        }
         Command::SendTask => "send a task",
         Command::KeepScript => "keep the script",
         Command::Undo => "undo",

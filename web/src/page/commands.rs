@@ -6,7 +6,7 @@ use crate::state::offer::{SaveCommand, Takeover};
 use crate::state::picture::PictureRequest;
 use crate::state::present::PresentRequest;
 use crate::state::{Command, Dialog, Pane, SelectedItem};
-use switchyard_api::scenario::Input;
+use switchyard_api::scenario::{Input, Intervention};
 use switchyard_text::select_language;
 use switchyard_view::effective;
 use switchyard_view::library::OpenError;
@@ -31,6 +31,7 @@ impl Common {
                 }
                 self.apply_input(input);
             }
+            Command::ApplyInputs(inputs) => self.apply_inputs(inputs),
             Command::SendTask => self.send_task(),
             Command::KeepScript => self.ui_mut().takeover = Takeover::Declined,
 
@@ -106,14 +107,26 @@ impl Common {
             self.player.replay();
             self.show_toast(self.translate(Text::RunAgain));
         }
-        // A change of policy is meant to be compared under the same faults.
-        if self.ui.takeover == Takeover::NotOffered && !input.sets_policy() {
+        // A change of policy or of the load is meant to be compared under the same faults.
+        let sets_load = matches!(input.intervention(), Some(Intervention::SetLoad { .. }));
+        if self.ui.takeover == Takeover::NotOffered && !input.sets_policy() && !sets_load {
             self.ui_mut().takeover = Takeover::Offered;
         }
         match self.player.apply_input(input) {
             Ok(_) => self.program.follow_with_race(false, self),
             Err(rejected) => self.report_rejection(Err(rejected)),
         }
+    }
+
+    fn apply_inputs(&mut self, inputs: Vec<Input>) {
+        self.close_card();
+        if self.ui.takeover == Takeover::NotOffered && inputs.iter().any(Input::is_fault_or_repair)
+        {
+            self.ui_mut().takeover = Takeover::Offered;
+        }
+        let result = self.player.apply_inputs(inputs);
+        self.program.follow_with_race(false, self);
+        self.report_rejection(result);
     }
 
     fn send_task(&mut self) {

@@ -10,9 +10,11 @@ use switchyard_view::speed::Speed;
 use switchyard_view::text::Text;
 
 impl Common {
-    /// Tells the player which runs to simulate ahead: none, its own, or also a baseline.
+    /// Tells the player which runs to simulate ahead: none, its own, or also a baseline. A race has
+    /// no ghost.
     pub fn set_up_lookahead(&mut self) {
         let Self { player, ui, .. } = self;
+        player.set_ghost_enabled(ui.race.is_none() && !ui.mode.hides_run);
         player.set_records_system(ui.mode.is_designing);
         player.set_lookahead_enabled(
             ui.precomputes_run() || ui.is_system_figure(player.picture_kind()),

@@ -94,8 +94,10 @@ impl Common {
     pub fn note_revision(&mut self) {
         let (builtin_index, scaled_workers) = identify_builtin(&self.player);
         let is_sandbox = self.player.is_unscripted_sandbox();
+        let is_scheduling_sandbox = self.player.is_scheduling_sandbox();
         let ui = self.ui_mut();
         ui.is_sandbox = is_sandbox;
+        ui.is_scheduling_sandbox = is_scheduling_sandbox;
         ui.builtin_index = builtin_index;
         ui.scaled_workers = scaled_workers;
         ui.knob = None;
@@ -154,6 +156,7 @@ impl Common {
             recorder: old.recorder,
             builtin_index: old.builtin_index,
             is_sandbox: old.is_sandbox,
+            is_scheduling_sandbox: old.is_scheduling_sandbox,
             scaled_workers: old.scaled_workers,
             exercise: old.exercise,
             ..requested

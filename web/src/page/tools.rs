@@ -98,6 +98,7 @@ impl Common {
             | Command::SetSpeed(_)
             | Command::AutoSpeed
             | Command::ApplyInput(_)
+            | Command::ApplyInputs(_)
             | Command::SendTask
             | Command::KeepScript
             | Command::SwitchBranch(_)

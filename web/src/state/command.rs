@@ -58,6 +58,8 @@ pub enum Command {
     SwitchBranch(BranchId),
     /// Applies a manual input, such as a fault, to the run.
     ApplyInput(Input),
+    /// Applies several inputs that change no policy, as one action that one undo takes back.
+    ApplyInputs(Vec<Input>),
     /// Sends one task, or one write in a run without tasks, and plays to follow it.
     SendTask,
     /// Declines the offer to cancel the script's faults.

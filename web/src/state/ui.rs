@@ -164,6 +164,8 @@ pub struct Ui {
     pub builtin_index: Option<usize>,
     /// Whether the run is the sandbox without a script, under any protocols.
     pub is_sandbox: bool,
+    /// Whether the run is the scheduling sandbox or a variant of it.
+    pub is_scheduling_sandbox: bool,
     /// Number of workers if the default scenario is running, at its original or another size.
     pub scaled_workers: Option<u16>,
     /// Whether the user chose the scenario's picture over the whole cluster, or `None` if they have
@@ -241,6 +243,7 @@ impl Ui {
     pub fn has_growing_timeline(&self) -> bool {
         self.is_intro_scenario()
             && (self.is_sandbox
+                || self.is_scheduling_sandbox
                 || self.embed.is_none() && !self.shows_details() && self.presentation.is_none())
     }
 
@@ -260,7 +263,8 @@ impl Ui {
 
     /// Returns whether an introductory scenario is shown, outside the builder.
     fn is_intro_scenario(&self) -> bool {
-        (self.is_sandbox || self.builtin_index.is_some_and(library::is_introduction))
+        let is_sandbox = self.is_sandbox || self.is_scheduling_sandbox;
+        (is_sandbox || self.builtin_index.is_some_and(library::is_introduction))
             && !self.mode.is_designing
     }
 

@@ -158,7 +158,8 @@ pub(crate) fn race_suggestion(scene: &Scene) -> Option<(String, Option<Command>)
 /// summary, or else its title. After a manual policy change, returns a notice of that change
 /// instead.
 pub fn scenario_headline_text(scene: &Scene) -> String {
-    if has_manual_policy_change(&scene.frame) {
+    // The headline of the scheduling sandbox names no policy.
+    if has_manual_policy_change(&scene.frame) && !scene.frame.is_scheduling_sandbox {
         return scene.translate_with(Text::PolicyChangedByUser, &[&scene.ui.title(&scene.frame)]);
     }
     if let Some(headline) = builtin_key(scene).and_then(|key| scenario_headline(scene.ui.lang, key))

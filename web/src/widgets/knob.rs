@@ -13,7 +13,10 @@ use yew::{Html, InputEvent, TargetCast, html};
 /// Renders the knob if the page shows the diagram of the scenario's topic and that has one, unless
 /// the user has changed a policy manually.
 pub fn parameter_knob(scene: &Scene) -> Html {
-    html! { if scene.ui.shows_picture(&scene.frame) && !has_manual_policy_change(&scene.frame) { { control(scene) } } }
+    let frame = &scene.frame;
+    // The sandbox changes its policies while it runs, instead of starting again.
+    let has_knob = !frame.is_scheduling_sandbox && !has_manual_policy_change(frame);
+    html! { if scene.ui.shows_picture(frame) && has_knob { { control(scene) } } }
 }
 
 /// Returns whether the user has changed a policy manually. The knob and the headline (the run's

@@ -5,12 +5,14 @@
 //! render again.
 
 mod confirmation;
+mod ghost;
 mod lane;
 mod message;
 mod system;
 mod task_step;
 
 pub use confirmation::Confirmation;
+pub use ghost::{Ghost, Totals};
 pub use lane::LaneSnapshot;
 pub use message::detector_message;
 pub(crate) use system::SpanCache;
@@ -145,6 +147,10 @@ pub struct FrameData {
     /// The run that this one is compared with, at the same time, as long as they differ in only
     /// one setting.
     pub baseline: Option<Frame>,
+    /// The run that the picture of load balancing draws in grey. It may be the baseline.
+    pub ghost: Option<Ghost>,
+    /// Whether the scenario is the scheduling sandbox or a variant of it.
+    pub is_scheduling_sandbox: bool,
     pub(crate) system: Option<SystemFrame>,
     pub(crate) session: Rc<RefCell<Session>>,
 }
@@ -172,6 +178,7 @@ impl FrameData {
             cues: None,
             final_frame: None,
             baseline: None,
+            ghost: None,
             system: None,
             session: Rc::clone(&self.session),
             ..*self

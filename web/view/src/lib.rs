@@ -17,7 +17,7 @@
 //! | [`effective`] | the policies that are in effect, and the overrides that change them |
 //! | [`quorum`], [`speed`], [`term_history`], [`timeline`], [`cue`], [`violation_causes`], [`race`] | quorum checks; playback speed; roles, event density and cues (the points at which a presentation stops), read incrementally from the trace; the causes of a violation; the policies of side-by-side runs |
 //! | [`frame`], [`scan`], [`shown_marks`], [`follow`], `periodic`, [`player`] | an immutable snapshot of a run; searches in its trace; the marks on its timeline; the task that is followed; routine messages; playback of the session, which produces frames |
-//! | [`protocol_choice`] | the scenario under the consensus protocols that the user has chosen |
+//! | [`protocol_choice`], [`balance_controls`] | the scenario under the consensus protocols that the user has chosen; the inputs of the controls for load balancing |
 //! | [`game`] | a level that is played in turns, and its ending |
 //! | [`wording`] | events and states as sentences |
 //! | [`script`] | user-written policies: highlighting and editing their source, sample scenarios, and built-in policies to compare with |
@@ -54,6 +54,7 @@ pub mod follow;
 mod periodic;
 pub mod player;
 pub mod protocol_choice;
+pub mod balance_controls;
 pub mod game;
 pub mod wording;
 pub mod script;

@@ -10,6 +10,7 @@
 
 mod lookahead;
 mod baseline;
+mod ghost;
 mod cues;
 mod slow_motion;
 mod fast_forward;
@@ -69,6 +70,8 @@ pub struct Player {
     picture_kind: PictureKind,
     /// Whether the scenario is the sandbox. It is cached, because determining it parses a file.
     is_sandbox: bool,
+    /// Whether the scenario is the scheduling sandbox, which is cached for the same reason.
+    is_scheduling_sandbox: bool,
     /// Whether the caption follows the scenario's first task, or the writes of its script.
     follows_scenario: bool,
     /// The cached warnings about scenario settings that have no effect.
@@ -114,6 +117,10 @@ pub struct Player {
     lookahead: Option<Lookahead>,
     /// The player of a run that differs in one setting, for comparison.
     baseline: Option<Box<Self>>,
+    /// Whether the run may have a ghost. Runs that only accompany another have none.
+    is_ghost_enabled: bool,
+    /// The run without the user's last change of policy, once a frame has needed it.
+    ghost: Option<ghost::GhostRun>,
     /// The ID of the run that [`Self::load_variant`] last started with a changed setting.
     variant_run_id: Option<u32>,
     /// The recorded histories of a system of tiers.
@@ -138,7 +145,8 @@ impl Player {
     /// Creates a player that is playing `session`.
     pub fn from_session(session: Session) -> Self {
         let is_sandbox = is_sandbox(&session.config().scenario);
-        let speed = initial_speed(session.model(), is_sandbox);
+        let is_scheduling_sandbox = sandbox::is_scheduling_sandbox(&session.config().scenario);
+        let speed = initial_speed(session.model(), is_sandbox || is_scheduling_sandbox);
         let timeline = Timeline::new(session.revision());
         let picture_kind = sandbox::picture_kind(session.model(), is_sandbox);
         let session = Rc::new(RefCell::new(session));
@@ -148,6 +156,7 @@ impl Player {
             run_id: 0,
             picture_kind,
             is_sandbox,
+            is_scheduling_sandbox,
             follows_scenario: false,
             notes: NotesCache::default(),
             playing: true,
@@ -172,6 +181,8 @@ impl Player {
             linked_inputs: Vec::new(),
             lookahead: None,
             baseline: None,
+            is_ghost_enabled: false,
+            ghost: None,
             variant_run_id: None,
             recordings: Recordings::default(),
             turn: None,
@@ -249,6 +260,7 @@ impl Player {
         self.seek_target.is_some()
             || self.are_recordings_behind()
             || self.active_baseline().is_some_and(Self::is_catching_up)
+            || self.is_ghost_behind()
             || self.all_lanes().any(|lanes| !lanes.are_at(self.session.borrow().now()))
     }
 
@@ -262,6 +274,7 @@ impl Player {
         if self.seek_target.is_some_and(|to| !self.continue_seek(to, &mut is_out_of_time))
             || !self.catch_up_recordings(&mut is_out_of_time)
             || !self.catch_up_baseline(&mut is_out_of_time)
+            || !self.catch_up_ghost(&mut is_out_of_time)
         {
             return false;
         }
@@ -310,7 +323,7 @@ impl Player {
 
     /// Leaves the choice of speed to the player again.
     pub fn set_auto_speed(&mut self) {
-        self.speed = initial_speed(self.session.borrow().model(), self.is_sandbox);
+        self.speed = self.initial_speed();
         self.is_speed_chosen = false;
     }
 
@@ -322,10 +335,11 @@ impl Player {
 
     /// Returns the speed if the user chose it, or if it differs from the scenario's initial speed.
     pub fn speed_override(&self) -> Option<Speed> {
-        Some(self.speed).filter(|speed| {
-            self.is_speed_chosen
-                || *speed != initial_speed(self.session.borrow().model(), self.is_sandbox)
-        })
+        Some(self.speed).filter(|speed| self.is_speed_chosen || *speed != self.initial_speed())
+    }
+
+    fn initial_speed(&self) -> Speed {
+        initial_speed(self.session.borrow().model(), self.is_sandbox || self.is_scheduling_sandbox)
     }
 
     /// Sets the playback options. `slow_motion` slows down automatically around elections and
@@ -373,6 +387,20 @@ impl Player {
         self.link_fingerprints = None;
         self.slow_motion.reset();
         self.session.borrow_mut().apply_input(input)
+    }
+
+    /// Applies `inputs` one after another, as a single action that one undo takes back.
+    ///
+    /// # Errors
+    /// Returns an error if one of the inputs is rejected. Those before it stay applied.
+    pub fn apply_inputs(&mut self, inputs: Vec<Input>) -> Result<(), ActionRejected> {
+        for (index, input) in inputs.into_iter().enumerate() {
+            self.apply_input(input)?;
+            if index > 0 {
+                self.session.borrow_mut().merge_last_action();
+            }
+        }
+        Ok(())
     }
 
     /// Rewinds a finished run to its last election, so that there is time for an input.

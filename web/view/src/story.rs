@@ -19,6 +19,8 @@ use crate::frame::Frame;
 
 /// The key of the story that introduces Raft on the sandbox.
 pub const OPENING_STORY: &str = "raft";
+/// The key of the story that introduces scheduling on its sandbox, and leads to that of Raft.
+pub const SCHEDULING_STORY: &str = "scheduling";
 
 /// The built-in scenarios that have a story with the same key in `static/stories`.
 const SCENARIO_STORIES: [&str; 12] = [
@@ -42,12 +44,19 @@ pub const PROTOCOL_STORIES: [(&str, &str); 3] =
 
 /// Returns the keys of all built-in stories.
 pub fn builtin_keys() -> impl Iterator<Item = &'static str> {
-    PROTOCOL_STORIES.into_iter().map(|(key, _)| key).chain(SCENARIO_STORIES)
+    PROTOCOL_STORIES
+        .into_iter()
+        .map(|(key, _)| key)
+        .chain([SCHEDULING_STORY])
+        .chain(SCENARIO_STORIES)
 }
 
 /// Returns the key of the story about the built-in `scenario`, or else about the protocol of the
 /// sandbox in `frame`.
 pub fn key_for(scenario: Option<&str>, is_sandbox: bool, frame: &Frame) -> Option<&'static str> {
+    if frame.is_scheduling_sandbox {
+        return Some(SCHEDULING_STORY);
+    }
     let session = frame.session();
     let protocol = session.model().control().as_ref().map(|control| control.key());
     let wanted = if is_sandbox { protocol } else { scenario }?;

@@ -143,6 +143,7 @@ colours! {
     Violet "c5" "class-5" "#7d5cbb" "#ae9ae6" "#888888";
     Brown "c6" "class-6" "#8e5241" "#b7735e" "#444444";
     Slate "c7" "class-7" "#4a5266" "#c3cfbc" "#666666";
+    Waiting "wait" "waiting" "#f7a02c" "#975306" "#bbbbbb";
 }
 
 impl Colour {

@@ -12,6 +12,7 @@ texts! {
     StorySkip: "Skip to the sandbox", "跳过，直接进入沙盒";
     StoryLeave: "Leave the story", "退出故事";
     StorySandbox: "Open the sandbox", "进入沙盒";
+    StoryToRaft: "How Raft works", "Raft 是怎样工作的";
     StoryOthers: "Other protocols:", "其他协议：";
     StoryPosition: "{0} of {1}", "{0} / {1}";
     StoryStepNumber: "Step {0}", "第 {0} 步";

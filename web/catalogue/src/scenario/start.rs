@@ -11,6 +11,13 @@ pub(super) const ENTRIES: &[Entry] = &[
         headline_zh: "五个节点用 Raft 维护同一份日志：多数节点保存之后，任务才会运行。",
     },
     Entry {
+        key: "scheduling-sandbox",
+        title_zh: "调度沙盒",
+        summary_zh: "负载均衡器每秒把大约两个任务分给四个工作节点，节点的利用率为 65%。多数任务只需一秒或更短，但每七个里就有一个需要 5 秒，把排在后面的任务都堵住。只要你不让节点变慢或宕机，就不会出现故障。",
+        headline_en: "A balancer shares out tasks. A long one holds up all behind it.",
+        headline_zh: "负载均衡器分派任务：一个长任务会堵住它后面的所有任务。",
+    },
+    Entry {
         key: "playground",
         title_zh: "五个控制节点，八个工作节点",
         summary_zh: "八个工作节点运行网页请求、紧急请求和批处理作业，紧急请求优先；五个控制节点复制调度器的状态。第 8 秒一个工作节点宕机，第 20 秒领导者宕机，任务一个也不丢。之后一个节点变慢，又有大批作业同时到达。",

@@ -6,8 +6,10 @@ use crate::stage::picture::picture;
 use crate::state::present::PresentRequest;
 use crate::state::{Command, Scene};
 use crate::widgets::stylesheet::Stylesheet;
-use switchyard_view::library::opening_index;
-use switchyard_view::story::{OPENING_STORY, PROTOCOL_STORIES, Progress, Reading};
+use switchyard_view::library::{SCHEDULING_SANDBOX_KEY, builtin_index, opening_index};
+use switchyard_view::story::{
+    OPENING_STORY, PROTOCOL_STORIES, Progress, Reading, SCHEDULING_STORY,
+};
 use switchyard_view::text::Text;
 use yew::{Html, html};
 
@@ -79,10 +81,19 @@ fn is_opening(scene: &Scene, reading: &Reading) -> bool {
     &*reading.address == OPENING_STORY && scene.ui.embed.is_none()
 }
 
+/// Returns whether the story is that of scheduling in the playground, which leads on to Raft.
+fn is_scheduling(scene: &Scene, reading: &Reading) -> bool {
+    &*reading.address == SCHEDULING_STORY && scene.ui.embed.is_none()
+}
+
 /// Returns the command that ends the story.
 fn exit(scene: &Scene, reading: &Reading) -> Command {
     if is_opening(scene, reading) {
         Command::OpenBuiltin(opening_index())
+    } else if is_scheduling(scene, reading)
+        && let Some(index) = builtin_index(SCHEDULING_SANDBOX_KEY)
+    {
+        Command::OpenBuiltin(index)
     } else {
         Command::CloseMode
     }
@@ -93,11 +104,16 @@ fn buttons(scene: &Scene, reading: &Reading) -> Html {
     let progress = reading.progress();
     let has_ended = progress == Progress::Telling && reading.is_at_end();
     let offers_game = has_ended && is_opening(scene, reading);
+    let offers_raft = has_ended && is_scheduling(scene, reading);
     let (label, command) = match progress {
         Progress::Stranded => (Text::StoryExplore, Command::CloseMode),
-        _ if offers_game => (Text::StorySandbox, exit(scene, reading)),
+        _ if offers_game || offers_raft => (Text::StorySandbox, exit(scene, reading)),
         _ if has_ended => (Text::StoryExplore, exit(scene, reading)),
         _ => (Text::StoryNext, Command::Step),
+    };
+    let label = match reading.button_label(scene.ui.lang) {
+        Some(own_label) if !has_ended => own_label,
+        _ => scene.translate(label),
     };
     let has_left = reading.has_left_story();
     let is_at_start = progress == Progress::Telling && reading.position() == 1;
@@ -107,7 +123,10 @@ fn buttons(scene: &Scene, reading: &Reading) -> Html {
             <button class="lead-do secondary" data-testid="story-back" aria-disabled={is_at_start.to_string()} onclick={scene.command_callback(Command::StepBack)}>
                 { scene.translate(if has_left { Text::StoryReturn } else { Text::StoryBack }) }
             </button>
-            <button class={if offers_game { "lead-do secondary" } else { "lead-do" }} data-testid="story-next" onclick={scene.command_callback(command)}>{ scene.translate(label) }</button>
+            <button class={if offers_game || offers_raft { "lead-do secondary" } else { "lead-do" }} data-testid="story-next" onclick={scene.command_callback(command)}>{ label }</button>
+            if offers_raft {
+                <a class="lead-do" data-testid="story-raft" href={format!("#story={OPENING_STORY}")}>{ scene.translate(Text::StoryToRaft) }</a>
+            }
             if offers_game {
                 // A level cannot be presented.
                 <a class="lead-do" data-testid="story-game" href="#game=1" onclick={scene.command_callback(Command::Present(PresentRequest::End))}>{ scene.translate(Text::GameTitle) }</a>
@@ -130,7 +149,8 @@ fn footer(scene: &Scene, reading: &Reading, notice: Option<String>) -> Html {
         None => other_protocols(scene, reading).unwrap_or_else(|| scene.translate(hint).into()),
     };
     let (position, count) = (reading.position(), reading.story.steps.len());
-    let label = if is_opening(scene, reading) { Text::StorySkip } else { Text::StoryLeave };
+    let has_sandbox = is_opening(scene, reading) || is_scheduling(scene, reading);
+    let label = if has_sandbox { Text::StorySkip } else { Text::StoryLeave };
 
     html! {
         <div class="story-foot">

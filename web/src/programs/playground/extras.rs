@@ -2,7 +2,7 @@
 
 use crate::boards::{batch, elastic, resilience};
 use crate::overlays::protocols::replica_rings;
-use crate::stage::{caption, gateway_controls, system};
+use crate::stage::{balance_controls, caption, gateway_controls, system};
 use crate::state::{Extras, Scene};
 use crate::widgets::next_suggestion::next_suggestion_button;
 use crate::widgets::{headline, knob};
@@ -62,6 +62,10 @@ impl Extras for super::Playground {
 
     fn knob(&self, scene: &Scene) -> Html {
         knob::parameter_knob(scene)
+    }
+
+    fn stage_controls(&self, scene: &Scene) -> Html {
+        balance_controls::controls(scene)
     }
 
     fn policy_selectors(&self, scene: &Scene) -> Html {

@@ -9,12 +9,11 @@ use crate::state::selection::SelectedItem;
 use switchyard_api::clock::Duration;
 use switchyard_api::consensus::ReplicaSet;
 use switchyard_api::program;
-use switchyard_api::scenario::{
-    ALL_PEERS, GATEWAY, Impair, Input, LEADER, MembershipMethod, NodeSpec, Slow,
-};
+use switchyard_api::scenario::{ALL_PEERS, GATEWAY, Impair, Input, LEADER, MembershipMethod, Slow};
 use switchyard_api::view::{ControlView, Health, WorkerView};
 use switchyard_api::world::Parts;
 use switchyard_text::with_language;
+use switchyard_view::balance_controls::like_first_worker;
 use switchyard_view::frame::Frame;
 use switchyard_view::text::{Lang, Text};
 
@@ -183,20 +182,7 @@ pub fn needs_optional_part(input: &Input) -> bool {
 
 /// Adds a worker modelled on the first one that has not been removed.
 pub(super) fn add_worker(context: &ActionContext) -> Result<Command, String> {
-    let template =
-        context.frame.view.workers.iter().find(|worker| worker.health != Health::Removed);
-    let [cpu, memory, disk] = template.map_or([1.0, 0.0, 0.0], |worker| worker.capacity);
-    let spec = NodeSpec {
-        cpu,
-        memory,
-        disk,
-        speed: template.map_or(1.0, |worker| worker.nominal_speed),
-        weight: template.map_or(1, |worker| worker.weight),
-        price: template.map(|worker| worker.price),
-        region: template.map(|worker| worker.region_name.clone()).filter(|name| !name.is_empty()),
-        ..NodeSpec::default()
-    };
-    command_if_allowed(context, Input::AddNode(spec))
+    command_if_allowed(context, Input::AddNode(like_first_worker(context.frame)))
 }
 
 /// Starts a joint-consensus membership change. `change` derives the new voters from the leader's

@@ -54,6 +54,11 @@ pub trait Extras {
         Html::default()
     }
 
+    /// Renders the controls above the picture that act on the running system.
+    fn stage_controls(&self, _: &Scene) -> Html {
+        Html::default()
+    }
+
     /// Renders the lists of policies on the gateway's card.
     fn policy_selectors(&self, _: &Scene) -> Html {
         Html::default()

@@ -30,6 +30,16 @@ pub struct Canvas<'a> {
     pub interaction: Interaction,
     /// The run that is drawn next to this one, at the same time. Their charts share their scales.
     pub other_run: Option<&'a Frame>,
+    /// The names and results of the run and its baseline, if that is drawn as its ghost.
+    pub comparison: Option<&'a RunLabels>,
+}
+
+/// The names and results of the run that is played and of its baseline. Pairs are in that order.
+pub struct RunLabels {
+    /// The names of the two settings.
+    pub names: [String; 2],
+    /// The key metric of each whole run. Both are empty until the ends are known.
+    pub results: [String; 2],
 }
 
 /// The state of the user's interaction with a picture. The default suits a still image.
@@ -83,7 +93,8 @@ impl<'a> Canvas<'a> {
     /// Creates a canvas of exactly this width and height.
     pub fn exact(frame: &'a Frame, lang: Lang, [width, height]: [f64; 2]) -> Self {
         let area = Area::new(0.0, 0.0, width, height);
-        Self { frame, lang, area, interaction: Interaction::default(), other_run: None }
+        let interaction = Interaction::default();
+        Self { frame, lang, area, interaction, other_run: None, comparison: None }
     }
 
     /// Returns whether the part with this click action is selected.

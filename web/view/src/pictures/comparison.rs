@@ -1,6 +1,6 @@
 //! The comparison of a run with its baseline: the same picture of each, at the same time.
 
-use super::canvas::{SIZE_MIN, test_group};
+use super::canvas::{RunLabels, SIZE_MIN, test_group};
 use super::{Canvas, Interaction, Picture};
 use crate::drawing::{GAP, draw_label, small_style, text_width};
 use crate::text::Text;
@@ -28,9 +28,15 @@ pub struct Comparison {
 
 impl Comparison {
     /// Draws `picture` for the canvas's frame and for its baseline, if it has one, and returns the
-    /// height. The two are side by side if they fit, and otherwise stacked.
+    /// height. The two are side by side if they fit, and otherwise stacked. A baseline that is the
+    /// frame's ghost is part of the one picture.
     pub fn draw(&self, svg: &mut SvgBuilder, picture: Picture, canvas: &Canvas) -> f64 {
         let Some(baseline) = &canvas.frame.baseline else { return (picture.draw)(svg, canvas) };
+        if canvas.frame.ghost.is_some() {
+            let labels = RunLabels { names: self.names.clone(), results: self.results.clone() };
+            return (picture.draw)(svg, &Canvas { comparison: Some(&labels), ..*canvas });
+        }
+
         let is_stacked = canvas.area.width < 2.0 * SIZE_MIN[0] + SPACING;
         let runs = [canvas.frame, baseline];
         let cell = canvas.area.cell(0, if is_stacked { [1, 2] } else { [2, 1] }, SPACING);

@@ -7,6 +7,7 @@ use crate::speed::{Speed, TimeRemainder};
 use switchyard_api::clock::{Duration, Time};
 use switchyard_api::ids::Seq;
 use switchyard_api::session::AdvanceOutcome;
+use switchyard_api::subject::PictureKind;
 
 impl Player {
     /// Plays to the next cue, or to the end of the run. Only the end of a long interval is played.
@@ -38,10 +39,12 @@ impl Player {
 
     /// Plays to `target` at a speed that takes a few seconds, unless the user has chosen one.
     pub(crate) fn play_briefly_to(&mut self, target: Time) {
-        const PLAYBACK_MIN_US: u64 = 1_500_000;
+        // Single tasks can be followed along their tracks only near their real speed.
+        let playback_min_us =
+            if self.picture_kind == PictureKind::Balance { 2_000_000 } else { 1_500_000 };
         if !self.is_speed_chosen {
             let length = target.since(self.session.borrow().now()).min(Duration::from_secs(86_400));
-            self.speed = Speed::for_playback_time(length, PLAYBACK_MIN_US);
+            self.speed = Speed::for_playback_time(length, playback_min_us);
             self.slow_motion.override_speed();
         }
         self.play_to(target);

@@ -24,6 +24,7 @@ impl Player {
     /// Builds the frame that all panels show for the current time.
     pub fn frame(&mut self) -> Frame {
         let baseline = self.baseline_frame();
+        let ghost = self.ghost_frame(baseline.as_ref());
         let [system, compared_system] = self.system_frames();
         let compares =
             self.protocols.is_some() || self.session.borrow().model().compare().is_some();
@@ -113,6 +114,8 @@ impl Player {
             is_looking_ahead: self.is_looking_ahead(),
             final_frame,
             baseline,
+            ghost,
+            is_scheduling_sandbox: self.is_scheduling_sandbox,
             system,
             session: Rc::clone(&self.session),
         };

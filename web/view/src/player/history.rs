@@ -25,9 +25,12 @@ impl Player {
         self.race_lanes = None;
         self.lookahead = None;
         self.baseline = None;
+        self.ghost = None;
         self.recordings.clear();
 
         self.is_sandbox = super::is_sandbox(&self.session.borrow().config().scenario);
+        self.is_scheduling_sandbox =
+            sandbox::is_scheduling_sandbox(&self.session.borrow().config().scenario);
         self.set_auto_speed();
         self.stop_hit = None;
         self.seek_target = None;

@@ -1,8 +1,9 @@
-//! The sandbox: the calm scenario that opens the page, and the time at which it opens.
+//! The sandboxes: two calm scenarios for the user to act in, and the times at which they open. "The
+//! sandbox" alone means that of Raft, which opens the page.
 
 use super::Player;
 use crate::follow::FOLLOW_EVERY;
-use crate::library::OPENING_KEY;
+use crate::library::{OPENING_KEY, SCHEDULING_SANDBOX_KEY};
 use switchyard_api::builtin;
 use switchyard_api::clock::Time;
 use switchyard_api::scenario::Scenario;
@@ -11,6 +12,8 @@ use switchyard_api::subject::PictureKind;
 
 /// The maximum number of steps that are simulated in search of the opening.
 const OPENING_STEPS_MAX: u32 = 10_000;
+/// The time at which the scheduling sandbox opens, with tasks waiting behind a long one.
+const SCHEDULING_OPENING: Time = Time(12_000_000);
 
 /// Returns whether `scenario` is the sandbox or a variant of it, such as one with other protocols.
 /// A variant keeps the workload and the network for which the pace is designed. In a comparison,
@@ -21,6 +24,17 @@ pub(crate) fn is_sandbox(scenario: &Scenario) -> bool {
         && builtin::scenario(OPENING_KEY).is_some_and(|sandbox| {
             sandbox.network == scenario.network
                 && (has_only_probe || sandbox.workload == scenario.workload)
+        })
+}
+
+/// Returns whether `scenario` is the scheduling sandbox or a variant of it, such as one with another
+/// seed or other policies. A variant keeps the workload and the network.
+pub(super) fn is_scheduling_sandbox(scenario: &Scenario) -> bool {
+    // The first test spares most scenarios the parsing of a file.
+    scenario.network.regions.len() == 1
+        && builtin::config(SCHEDULING_SANDBOX_KEY).is_some_and(|config| {
+            let sandbox = config.scenario;
+            sandbox.network == scenario.network && sandbox.workload == scenario.workload
         })
 }
 
@@ -39,13 +53,26 @@ impl Player {
         self.is_sandbox && session.model().script().iter().all(|step| step.at == Time::ZERO)
     }
 
+    /// Returns whether the run is the scheduling sandbox, with a script or without.
+    pub fn is_scheduling_sandbox(&self) -> bool {
+        self.is_scheduling_sandbox
+    }
+
     /// Moves a new sandbox to the arrival of its second followed task, when there is a leader to
-    /// crash and the logs have entries. Other runs, and a sandbox with a script, stay at the start.
+    /// crash and the logs have entries, and the scheduling sandbox to its first jam. Other runs, and
+    /// a sandbox with a script, stay at the start.
     pub(super) fn seek_opening(&mut self) {
         let mut session = self.session.borrow_mut();
-        if !self.is_sandbox || !session.model().script().is_empty() {
+        if !session.model().script().is_empty() {
             return;
         }
+        if self.is_scheduling_sandbox && !session.config().has_script() {
+            session.advance(SCHEDULING_OPENING, OPENING_STEPS_MAX.into());
+        }
+        if !self.is_sandbox {
+            return;
+        }
+
         let has_arrived = (0..OPENING_STEPS_MAX).any(|_| {
             session.advance(Time::NEVER, 1);
             session.world().tally().arrived > FOLLOW_EVERY

@@ -9,7 +9,7 @@ use switchyard_api::link::RunLink;
 use switchyard_api::session::{IntermediateHash, ReplayDivergence};
 
 /// The number of steps that an incremental seek takes immediately.
-const SEEK_BATCH: u64 = 50_000;
+pub(super) const SEEK_BATCH: u64 = 50_000;
 /// The number of steps that a link without a script takes immediately.
 const OPENING_BATCH: u64 = 5_000_000;
 /// The seconds of playback that a replay shows before its first input.

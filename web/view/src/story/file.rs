@@ -28,7 +28,7 @@ const FILE_BYTES_MAX: usize = 100_000;
 const LINK_PREFIX: &str = "s1.";
 
 const KEYS: [&str; 6] = ["version", "title", "scenario", "set", "exact", "steps"];
-const STEP_KEYS: [&str; 7] = ["do", "when", "after", "show", "point", "say", "ask"];
+const STEP_KEYS: [&str; 8] = ["do", "when", "after", "show", "point", "say", "ask", "button"];
 
 /// A run with the points at which it waits for the reader.
 #[derive(Clone, Debug, PartialEq)]
@@ -60,6 +60,8 @@ pub struct StoryStep {
     pub say: LocalisedText,
     /// The input that the reader is invited to make.
     pub ask: Option<Input>,
+    /// The label of the button that leads to the next step, in place of "Next".
+    pub button: Option<LocalisedText>,
 }
 
 impl Story {
@@ -139,6 +141,9 @@ impl Story {
             lines.push(format!("say: {}", format_text(&step.say)));
             if let Some(input) = step.ask.clone() {
                 lines.push(format!("ask: {}", to_inline_yaml(&Step { at: Time::ZERO, input })));
+            }
+            if let Some(label) = &step.button {
+                lines.push(format!("button: {}", format_text(label)));
             }
             _ = writeln!(file, "  - {}", lines.join("\n    "));
             previous = Some(step.shown);
@@ -238,6 +243,7 @@ fn read_step(node: &Node, shown: Parts, config: &RunConfig) -> Result<StoryStep,
         point: field(node, "point", read_text)?.unwrap_or_default(),
         say: field(node, "say", read_localised)?.unwrap_or_default(),
         ask: field(node, "ask", read_input)?.map(|step| step.input),
+        button: field(node, "button", read_localised)?,
     })
 }
 

@@ -198,6 +198,12 @@ impl Reading {
         pieces
     }
 
+    /// Returns the label that the current step gives to the button that leads on, if any.
+    pub fn button_label(&self, lang: Lang) -> Option<&str> {
+        self.waiting_stop()?;
+        Some(self.current()?.button.as_ref()?.translate(lang.tag()))
+    }
+
     /// Returns the part of the picture that the sentence is about.
     pub fn pointed(&self) -> Option<ClickAction> {
         self.waiting_stop()?.pointed

@@ -2,6 +2,7 @@
 //! interference is tested in [`opening`].
 
 mod opening;
+mod scheduling;
 
 use super::*;
 use crate::pictures::{Canvas, Parts, Picture};

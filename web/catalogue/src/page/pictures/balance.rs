@@ -3,11 +3,23 @@
 
 texts! {
     // The drawing.
-    BalanceBalancer: "Load balancer", "负载均衡器";
+    BalanceBalancer: "Balancer", "负载均衡器";
+    BalanceLeft: "{0} left", "还剩 {0}";
+    BalanceInterrupted: "interrupted, {0} left", "被抢占，还剩 {0}";
+    BalanceStuck: "stuck", "滞留";
+    BalanceInIo: "{0} in I/O", "{0} 个在 I/O";
+    BalanceTaskRuns: "{0} runs", "{0} 正在运行";
+    BalanceTaskWaits: "{0} waits", "{0} 正在等待";
+    BalanceTaskStuck: "{0} is stuck on a worker that is down", "{0} 滞留在已宕机的节点上";
+    BalanceRuler: "{0} of work", "{0} 的工作量";
+    BalanceWaits: "waits", "等待";
+    BalanceRuns: "runs", "运行";
+    BalanceOmitted: "Not shown: {0} workers, {1} waiting", "另有 {0} 个节点未画出，{1} 个任务排队";
+    BalanceLongestQueue: "longest queue: {0}", "最长时排队 {0} 个";
+    BalanceLatency: "Latency", "延迟";
+    BalanceLatencySummary: "Latency: mean {0}, p99 {1}", "延迟：均值 {0}，p99 {1}";
     BalanceCentral: "Central queue: {0}", "中央队列：{0}";
-    BalanceReasonAndChoice: "{0}: {1} is picked", "{0}，选 {1}";
     BalanceActiveTasks: "{0} active", "已有 {0} 个";
-    BalanceTie: "Tie", "平局";
     BalancePerWeight: "load {0}", "负载 {0}";
     BalanceCredit: "credit {0}", "积分 {0}";
     BalanceWeight: "weight {0}", "权重 {0}";
@@ -20,17 +32,11 @@ texts! {
     BalanceErrors: "{0} % errors", "出错 {0}%";
     BalancePercent: "{0} %", "{0}%";
     BalanceCanary: "canary: {0}", "灰度：{0}";
-    BalanceLatency: "Latency", "延迟";
-    BalanceLatencyWithBaseline: "so far; grey: other run", "截至目前；灰线为对照";
-    BalanceLatencyNote: "tasks done: {0}; log scale", "已完成 {0} 个，对数坐标";
     BalanceNoneDone: "No task is done yet.", "还没有任务完成。";
-    BalanceMean: "mean {0}", "均值 {0}";
-    BalanceTail: "p99 {0}", "p99 {0}";
     BalanceRecentPicks: "Who got the last tasks", "最近的任务给了谁";
     BalanceAllPicks: "Who got all tasks", "全部任务给了谁";
     BalanceCanaryPeriod: "orange: canary", "橙色：灰度期间";
     BalanceFaultLegend: "red: down or slow", "红色：宕机或变慢";
-    BalanceLongestQueue: "max {0}", "最多 {0}";
     BalanceRecentBanditArms: "Who placed the last tasks", "最近的任务由哪个算法分配";
     BalanceFailed: "× failed", "× 失败";
     BalanceCanaryLegend: "tall: canary", "长条：灰度";
@@ -39,6 +45,40 @@ texts! {
     BalanceWorkersUp: "{0} of {1} workers up", "{0}/{1} 个节点在线";
     BalanceClients: "clients", "客户端";
     BalanceLocalShare: "{0} % stay here", "{0}% 留在本地";
+
+    // The comparison with the ghost, which is the run in grey.
+    BalanceTotalWait: "Total wait", "总等待时间";
+    BalanceTotalWaitSoFar: "Total wait so far", "迄今总等待时间";
+    BalanceSinceSwitch: "since you switched", "自切换以来";
+    BalanceSameTasks: "of the same tasks", "同一批任务";
+    BalanceSwitched: "you switched", "切换";
+    BalanceThisRun: "This run", "本次运行";
+    BalanceGreyRun: "Before the change", "改动之前";
+    BalanceGreyResult: "Grey: {0}", "灰色：{0}";
+    BalanceChartTop: "0 to {0}", "0 到 {0}";
+    BalanceTotalsInLine: "Total wait: {0}, against {1} in grey", "总等待时间 {0}，灰色对照为 {1}";
+    BalanceLongestAgainst: "Longest wait now: {0}, against {1}", "此刻最久已等 {0}，对照为 {1}";
+    BalanceFailedAgainst: "Failed: {0}, against {1}", "失败 {0} 个，对照为 {1} 个";
+    BalanceGhostHint: "Pick another policy. This one then runs on in grey, with the same tasks.", "换一个策略试试：原来的策略会以灰色继续运行，处理同样的任务。";
+    BalanceNamedGhost: "the grey run ({0})", "灰色对照（{0}）";
+    BalanceUnnamedGhost: "the grey run", "灰色对照";
+    BalanceGhostBegins: "The same tasks also go to {0}, so watch the two drift apart.", "同样的任务也交给{0}，看看两者如何拉开差距。";
+    BalanceWaitedLess: "Tasks have waited {0} % less than in {1}.", "任务的等待时间比{1}少 {0}%。";
+    BalanceWaitedLonger: "This is worse: in all, tasks have waited {0} longer than in {1}.", "这样更差：任务总共比{1}多等了 {0}。";
+    BalanceWaitedAlike: "It makes no difference so far: tasks have waited about as long as in {0}.", "目前没有差别：任务的等待时间与{0}相当。";
+    BalanceFailures: "Failures so far: {0}, against {1} in {2}.", "迄今失败 {0} 个，{2}为 {1} 个。";
+    BalanceCannotInterrupt: "Shortest job first cannot interrupt a long task that has started.", "最短作业优先不能打断已经开始的长任务。";
+
+    // The controls.
+    BalanceLoad: "Load", "负载";
+    BalanceLoadValue: "{0} a second", "每秒 {0} 个";
+    BalanceQueues: "Queues", "队列";
+    BalanceMorePolicies: "More", "更多";
+    BalanceSendBurst: "Send a burst", "突发一批任务";
+    BalanceSlowWorker: "Slow a worker", "让节点变慢";
+    BalanceRepairAll: "Repair all", "全部修复";
+    BalanceClickHint: "Click a worker to crash it, or a task to follow it.", "点击节点可让它宕机，点击任务可查看它。";
+    BalanceControls: "Controls of the running system", "运行中系统的控制项";
 
     // Explanations of a routing decision. The placeholders are the task, the worker, its score,
     // another worker and that worker's score.
@@ -60,13 +100,15 @@ texts! {
     BalanceRoutedMoved: "{0} was moved from {2} to {1}.", "{0} 从 {2} 迁到了 {1}。";
 
     // The current status and the final result.
-    BalanceStart: "No task has gone to a worker yet.", "还没有任务分配给工作节点。";
     BalanceRule: "Balancer: {0}. Workers: {1}.", "负载均衡算法：{0}。工作节点：{1} 个。";
     BalanceNowErrors: "The workers now answer {0} % of the requests with an error.", "工作节点现在对 {0}% 的请求返回错误。";
-    BalanceNowLongest: "The longest queue is {1}, at {0}. Idle workers: {2} of {3}.", "{0} 的队列最长，有 {1} 个任务；{3} 个节点中 {2} 个空闲。";
-    BalanceNowEmpty: "No task waits at a worker. Idle workers: {0} of {1}.", "各节点都没有任务排队；{1} 个节点中 {0} 个空闲。";
+    BalanceAtTime: "At {0}: {1}", "{0} 时：{1}";
+    BalanceTryLooking: "This balancer does not look at the queues, so try least connections.", "这个算法不看队列的长短，试试最少连接。";
+    BalanceNowQueued: "Waiting tasks: {0}. Idle workers: {1} of {2}.", "{0} 个任务在排队；{2} 个节点中 {1} 个空闲。";
+    BalanceNowSlow: "{0} runs at {1} % of its speed, and its queue is {2}.", "{0} 只有正常速度的 {1}%，排队 {2} 个。";
+    BalanceNowStuck: "Down: {0}. Tasks are stuck there until the balancer notices the silence.", "宕机：{0}。负载均衡器察觉之前，任务一直滞留在那里。";
+    BalanceNowStuckForGood: "Down: {0}. Without a failure detector, tasks are stuck there until it restarts.", "宕机：{0}。没有故障检测器，任务要滞留到它重启为止。";
     BalanceNowCentral: "Tasks in the central queue: {0}. Idle workers: {1} of {2}.", "中央队列有 {0} 个任务；{2} 个节点中 {1} 个空闲。";
-    BalanceNowSlow: "{0} runs at {1} % of its speed and got {2} of the last {3} tasks; its queue is {4}.", "{0} 只有正常速度的 {1}%，最近 {3} 个任务中分到 {2} 个，排队 {4} 个。";
     BalanceNowEjected: "Ejected: {0}. Of the last {2} tasks, {1} failed.", "已摘除：{0}。最近 {2} 个任务中有 {1} 个失败。";
     BalanceNowFailed: "Of the last {1} tasks, {0} failed.", "最近 {1} 个任务中有 {0} 个失败。";
     BalanceNowDown: "Down: {0}.", "宕机：{0}。";

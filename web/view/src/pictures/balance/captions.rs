@@ -1,11 +1,14 @@
-//! The caption and the text description of the load balancing picture: the last decision or worker
-//! event, the state of the queues, and the final result.
+//! The caption and the text description of the load balancing picture: the comparison with the ghost,
+//! the state of the workers, and the final result. Decisions come too fast to be read, so a caption
+//! never tells of one task.
 
-use super::columns::{is_ejected, unavailable_reason, visible_workers, worker_label};
 use super::reason::{PickExplanation, balancer_name};
 use super::recent::RecentPicks;
-use crate::frame::Frame;
-use crate::numbers::{format_percent, format_seconds};
+use super::waits::{format_total, policy_names};
+use super::workers::{has_left, is_ejected, unavailable_reason, visible_workers, worker_label};
+use crate::follow::unfinished::stranded_tasks;
+use crate::frame::{Frame, Ghost};
+use crate::numbers::{format_percent, format_seconds, format_time};
 use crate::text::{Lang, Text};
 use crate::wording::caption::StageCaption;
 use crate::wording::unfinished_work::unfinished_sentence;
@@ -16,54 +19,114 @@ use switchyard_api::trace::{Event, EventKind, ReconfiguredPart, ResilienceEvent}
 use switchyard_api::view::{Health, WorkerView};
 use switchyard_diagram::svg::Font;
 
-/// The real seconds for which a worker or policy event takes precedence over decisions in the
-/// caption.
+/// The real seconds for which the caption mentions an event that the picture cannot show.
 const CAPTION_SECONDS: u64 = 3;
 /// The number of characters after which a caption is truncated.
 const CAPTION_CHARS_MAX: usize = 125;
+/// The share by which two total waits must differ before one run is called the better.
+const NOTABLE_SHARE: f64 = 0.05;
+/// The real seconds after a change of policy before the caption judges it.
+const VERDICT_DELAY_SECONDS: u64 = 4;
 
 /// Returns the caption of the stage (the animated picture) for `frame`, a snapshot of the run.
 pub fn caption(frame: &Frame, lang: Lang) -> StageCaption {
     if frame.view.over {
         return final_caption(frame, lang);
     }
+
     // A pick is the balancer's choice of a worker for one task.
     let recent = RecentPicks::from_frame(frame);
-    let is_fresh = |event: &&Event| {
-        frame.view.now.since(event.at).0 <= frame.speed.simulated_micros(CAPTION_SECONDS)
+    let trouble = trouble_text(frame, lang, &recent);
+    let event = recent_event_text(frame, lang, &recent);
+    let (text, detail) = match (&frame.ghost, trouble) {
+        (Some(ghost), trouble) => {
+            let detail = trouble.or(event).or_else(|| discipline_note(frame, ghost, lang));
+            (verdict(frame, ghost, lang), detail.unwrap_or_else(|| queue_text(frame, lang)))
+        }
+        (None, Some(trouble)) => (trouble, event.unwrap_or_else(|| queue_text(frame, lang))),
+        (None, None) => (queue_text(frame, lang), event.unwrap_or_else(|| advice(frame, lang))),
     };
-    let (summary, detail) =
-        match (recent.last_event.as_ref().filter(is_fresh), recent.shown_pick(frame)) {
-            (Some(event), Some(_)) => {
-                (event_caption(frame, lang, event), worker_state_text(frame, lang, &recent))
-            }
-            (None, Some(pick)) => (
-                PickExplanation::new(frame, lang, pick).sentence,
-                worker_state_text(frame, lang, &recent),
-            ),
-            (_, None) if frame.view.tally.completed + frame.view.tally.running > 0 => {
-                (worker_state_text(frame, lang, &recent), policy_text(frame, lang))
-            }
-            (_, None) => (lang.translate(Text::BalanceStart).to_owned(), policy_text(frame, lang)),
-        };
-    StageCaption { text: truncate_caption(&summary), detail }
+    StageCaption { text: truncate_caption(&text), detail }
 }
 
 pub fn describe(frame: &Frame, lang: Lang) -> Vec<String> {
     let recent = RecentPicks::from_frame(frame);
-    let mut lines = vec![policy_text(frame, lang), worker_state_text(frame, lang, &recent)];
-    lines.extend(
-        recent.shown_pick(frame).map(|pick| PickExplanation::new(frame, lang, pick).sentence),
-    );
+    let mut lines = vec![policy_text(frame, lang), queue_text(frame, lang)];
+    lines.extend(trouble_text(frame, lang, &recent));
+    if let Some(ghost) = &frame.ghost {
+        let [own, other] = ghost.totals(frame).map(|totals| format_total(totals.waited));
+        lines.push(verdict(frame, ghost, lang));
+        lines.push(
+            fill_text(lang, Text::BalanceTotalsInLine, &[&own, &other])
+                + lang.translate(Text::FullStop),
+        );
+    }
+    if let Some(pick) = recent.picks.first() {
+        let sentence = PickExplanation::new(frame, lang, pick).sentence;
+        lines.push(fill_text(lang, Text::BalanceAtTime, &[&format_time(pick.at), &sentence]));
+    }
     if frame.view.metrics.all.tasks > 0 {
         lines.push(latency_text(frame, lang));
     }
-    lines.extend(
-        visible_workers(frame, 24, |_| false)
-            .into_iter()
-            .map(|worker| worker_label(frame, lang, worker)),
-    );
+
+    for worker in visible_workers(frame, 24, |_| false) {
+        if !has_left(worker) {
+            lines.push(worker_label(frame, lang, worker));
+        }
+    }
     lines
+}
+
+/// Says whether the run does better or worse than its ghost. Failures matter more than waits, which
+/// a run can shorten by failing its tasks.
+fn verdict(frame: &Frame, ghost: &Ghost, lang: Lang) -> String {
+    let grey = match policy_names(frame, ghost, lang) {
+        Some([_, name]) => fill_text(lang, Text::BalanceNamedGhost, &[&name]),
+        None => lang.translate(Text::BalanceUnnamedGhost).to_owned(),
+    };
+    let is_too_early = ghost.changed_at.is_some_and(|at| {
+        frame.view.now.since(at).0 < frame.speed.simulated_micros(VERDICT_DELAY_SECONDS)
+    });
+    if is_too_early && !frame.view.over {
+        return fill_text(lang, Text::BalanceGhostBegins, &[&grey]);
+    }
+
+    let [own, other] = ghost.totals(frame);
+    if own.failed != other.failed {
+        return fill_text(lang, Text::BalanceFailures, &[&own.failed, &other.failed, &grey]);
+    }
+    let difference = own.waited - other.waited;
+    let is_alike = difference.abs() <= NOTABLE_SHARE * other.waited
+        || format_total(own.waited) == format_total(other.waited);
+    if is_alike {
+        fill_text(lang, Text::BalanceWaitedAlike, &[&grey])
+    } else if difference < 0.0 {
+        fill_text(
+            lang,
+            Text::BalanceWaitedLess,
+            &[&format_percent(-difference / other.waited), &grey],
+        )
+    } else {
+        // A percentage would be meaningless beside a ghost in which hardly any task has waited.
+        fill_text(lang, Text::BalanceWaitedLonger, &[&format_total(difference), &grey])
+    }
+}
+
+/// Explains why shortest job first gains little, if the user has chosen it last.
+fn discipline_note(frame: &Frame, ghost: &Ghost, lang: Lang) -> Option<String> {
+    let is_new = frame.view.queue_policy.key == "sjf" && ghost.frame.view.queue_policy.key != "sjf";
+    is_new.then(|| lang.translate(Text::BalanceCannotInterrupt).to_owned())
+}
+
+/// Returns a thing to try in the sandbox, and otherwise the policy.
+fn advice(frame: &Frame, lang: Lang) -> String {
+    let view = &frame.view;
+    let is_blind = ["round_robin", "random"].contains(&view.balance_policy.key);
+    if frame.is_scheduling_sandbox && is_blind {
+        lang.translate(Text::BalanceTryLooking).to_owned()
+    } else {
+        policy_text(frame, lang)
+    }
 }
 
 /// Truncates `sentence` to fit in a caption, however long the names in it are.
@@ -83,7 +146,7 @@ pub fn unfinished_caption(frame: &Frame, lang: Lang) -> Option<String> {
 }
 
 fn present_workers(frame: &Frame) -> impl Iterator<Item = &WorkerView> {
-    frame.view.workers.iter().filter(|worker| worker.health != Health::Removed)
+    frame.view.workers.iter().filter(|worker| !has_left(worker))
 }
 
 fn policy_text(frame: &Frame, lang: Lang) -> String {
@@ -94,7 +157,27 @@ fn policy_text(frame: &Frame, lang: Lang) -> String {
     )
 }
 
-fn event_caption(frame: &Frame, lang: Lang, event: &Event) -> String {
+/// Tells of a recent event of healing or a scripted change, with its time. The state of a worker,
+/// and a change that the user has made, speak for themselves.
+fn recent_event_text(frame: &Frame, lang: Lang, recent: &RecentPicks) -> Option<String> {
+    let event = recent.last_event.as_ref()?;
+    let is_fresh =
+        frame.view.now.since(event.at).0 <= frame.speed.simulated_micros(CAPTION_SECONDS);
+    let is_told = match event.kind {
+        EventKind::Resilience(_) => true,
+        EventKind::PolicyChanged { .. } => {
+            frame.session().inputs().iter().all(|it| it.at != event.at)
+        }
+        _ => false,
+    };
+    if !is_fresh || !is_told {
+        return None;
+    }
+    let sentence = event_sentence(frame, lang, event);
+    Some(fill_text(lang, Text::BalanceAtTime, &[&format_time(event.at), &sentence]))
+}
+
+fn event_sentence(frame: &Frame, lang: Lang, event: &Event) -> String {
     match (&event.kind, &frame.view.metrics.resilience) {
         // The rate of injected errors was changed.
         (EventKind::Resilience(incident), Some(resilience))
@@ -107,53 +190,63 @@ fn event_caption(frame: &Frame, lang: Lang, event: &Event) -> String {
     }
 }
 
-/// Describes the most serious current condition of the workers.
-fn worker_state_text(frame: &Frame, lang: Lang, recent: &RecentPicks) -> String {
-    let fill = |text, values: &[&dyn ToString]| fill_text(lang, text, values);
-    let names = |predicate: &dyn Fn(&WorkerView) -> bool| {
-        let mut matching = present_workers(frame)
-            .filter(|worker| predicate(worker))
-            .map(|it| Font::plain(1.0).truncate(&it.name, 16.0));
-        let mut names: Vec<_> = matching.by_ref().take(5).collect();
-        let omitted = matching.count();
-        if omitted > 0 {
-            names.push(fill(Text::PictureOmittedCount, &[&omitted]));
-        }
-        Some(lang.join_with_and(&names)).filter(|list| !list.is_empty())
-    };
+/// Lists the workers that satisfy `predicate`, if there are any.
+fn worker_names(
+    frame: &Frame,
+    lang: Lang,
+    predicate: impl Fn(&WorkerView) -> bool,
+) -> Option<String> {
+    let mut matching = present_workers(frame).filter(|worker| predicate(worker));
+    let mut names = Vec::new();
+    for worker in matching.by_ref().take(5) {
+        names.push(Font::plain(1.0).truncate(&worker.name, 16.0));
+    }
+    let omitted = matching.count();
+    if omitted > 0 {
+        names.push(fill_text(lang, Text::PictureOmittedCount, &[&omitted]));
+    }
+    (!names.is_empty()).then(|| lang.join_with_and(&names))
+}
 
-    let failed = recent.count(|pick| pick.has_failed);
-    let pick_count = recent.picks.len();
-    if let Some(ejected) = names(&|worker| is_ejected(frame, worker.id)) {
-        return fill(Text::BalanceNowEjected, &[&ejected, &failed, &pick_count]);
+/// Describes the most serious current fault of the workers, if there is one.
+fn trouble_text(frame: &Frame, lang: Lang, recent: &RecentPicks) -> Option<String> {
+    // A task that is moved is assigned again, and must not count twice.
+    let task_count = recent.count(|pick| pick.is_first);
+    let failed = recent.count(|pick| pick.is_first && pick.has_failed);
+
+    if let Some(down) = worker_names(frame, lang, |worker| worker.health == Health::Crashed) {
+        let text = match (stranded_tasks(frame).is_empty(), frame.session().model().detect()) {
+            (true, _) => Text::BalanceNowDown,
+            (false, Some(_)) => Text::BalanceNowStuck,
+            (false, None) => Text::BalanceNowStuckForGood,
+        };
+        return Some(fill_text(lang, text, &[&down]));
+    }
+    if let Some(ejected) = worker_names(frame, lang, |worker| is_ejected(frame, worker.id)) {
+        return Some(fill_text(lang, Text::BalanceNowEjected, &[&ejected, &failed, &task_count]));
     }
     if let Some(slow) = present_workers(frame).find(|worker| worker.health == Health::Slow) {
+        let name = Font::plain(1.0).truncate(&slow.name, 16.0);
         let speed = format_percent(slow.speed / slow.nominal_speed);
-        let assigned = recent.count(|pick| pick.node == slow.id);
-        return fill(
-            Text::BalanceNowSlow,
-            &[&slow.name, &speed, &assigned, &pick_count, &slow.queue.length],
-        );
+        return Some(fill_text(lang, Text::BalanceNowSlow, &[&name, &speed, &slow.queue.length]));
     }
+    (failed > 0).then(|| fill_text(lang, Text::BalanceNowFailed, &[&failed, &task_count]))
+}
 
-    let idle = present_workers(frame)
-        .filter(|it| it.running.is_empty() && unavailable_reason(frame, it).is_none())
-        .count();
+/// Counts the tasks in all queues and the idle workers. The sentence keeps its words as the numbers
+/// change, so that it can be read during playback.
+fn queue_text(frame: &Frame, lang: Lang) -> String {
+    let is_idle =
+        |it: &&WorkerView| it.running.is_empty() && unavailable_reason(frame, it).is_none();
+    let idle = present_workers(frame).filter(is_idle).count();
     let total = present_workers(frame).count();
-    let longest = present_workers(frame).max_by_key(|worker| worker.queue.length);
-    let queues = match longest.filter(|worker| worker.queue.length > 0) {
-        _ if failed > 0 => fill(Text::BalanceNowFailed, &[&failed, &pick_count]),
-        _ if frame.view.binding == Binding::Late => {
-            fill(Text::BalanceNowCentral, &[&frame.view.central.length, &idle, &total])
-        }
-        Some(worker) => {
-            fill(Text::BalanceNowLongest, &[&worker.name, &worker.queue.length, &idle, &total])
-        }
-        None => fill(Text::BalanceNowEmpty, &[&idle, &total]),
-    };
 
-    let down = names(&|worker| worker.health == Health::Crashed);
-    down.map_or(String::new(), |down| fill(Text::BalanceNowDown, &[&down]) + " ") + &queues
+    let central = frame.view.central.length;
+    if frame.view.binding == Binding::Late {
+        return fill_text(lang, Text::BalanceNowCentral, &[&central, &idle, &total]);
+    }
+    let queued: usize = frame.view.workers.iter().map(|worker| worker.queue.length).sum();
+    fill_text(lang, Text::BalanceNowQueued, &[&(central + queued), &idle, &total])
 }
 
 /// Puts the number of rejected tasks, if there are any, before a `sentence` about the completed
@@ -216,8 +309,9 @@ fn final_caption(frame: &Frame, lang: Lang) -> StageCaption {
                 &[&busiest.name, &shares[0], &idlest.name, &shares[1]],
             )
         });
+    let comparison = frame.ghost.as_ref().map(|ghost| verdict(frame, ghost, lang));
     StageCaption {
         text: latency_text(frame, lang),
-        detail: unfinished_caption(frame, lang).or(spread).unwrap_or_default(),
+        detail: unfinished_caption(frame, lang).or(comparison).or(spread).unwrap_or_default(),
     }
 }

@@ -1,29 +1,21 @@
-//! The charts of the load balancing picture: the latency histogram, and the history of decisions or
-//! of the central queue.
+//! The chart of the load balancing picture that shows which workers got the tasks.
 
-use super::columns::visible_workers;
 use super::reason::{bandit_arm_names, bandit_arm_of};
 use super::recent::{PICKS_MAX, Pick, RecentPicks};
+use super::workers::visible_workers;
 use crate::chart::Scale;
-use crate::drawing::{draw_label, heading_style, name_style, small_style, text_width};
+use crate::drawing::{draw_label, heading_style, small_style, text_width};
 use crate::frame::Frame;
 use crate::numbers::{format_percent, format_seconds};
-use crate::pictures::canvas::{baseline_style, keyed_group};
-use crate::pictures::{Canvas, recent_events, waiting_chart};
+use crate::pictures::{Canvas, recent_events};
 use crate::text::Text;
 use crate::timeline::PICKED_WORKERS_MAX;
 use std::fmt::Write as _;
 use switchyard_api::balance::Balance;
 use switchyard_api::clock::Time;
 use switchyard_api::policy::Family as _;
-use switchyard_api::scenario::{Binding, Input, Step};
 use switchyard_api::view::WorkerView;
 use switchyard_diagram::svg::{Area, Colour, Style, SvgBuilder, TextStyle, svg_number};
-
-/// The maximum number of histogram bars. The simulator has two buckets per doubling of the latency.
-const BARS_MAX: f64 = 24.0;
-/// The minimum number of histogram bars.
-const BARS_MIN: f64 = 10.0;
 
 /// Returns whether one of the run's self-healing rules is a canary rollout.
 pub fn has_canary(frame: &Frame) -> bool {
@@ -35,29 +27,14 @@ pub fn has_canary(frame: &Frame) -> bool {
         .is_some_and(|it| it.policies.heal.0.iter().any(|rule| rule.key() == "canary"))
 }
 
-/// Draws the mean and the 99th percentile of the latency in one line.
-pub fn draw_latency_summary(svg: &mut SvgBuilder, canvas: &Canvas, area: Area) {
-    if canvas.frame.view.metrics.all.tasks > 0 {
-        let [mean, tail] = latency_labels(canvas);
-        let text = format!(
-            "{}: {mean}{}{tail}",
-            canvas.translate(Text::BalanceLatency),
-            canvas.translate(Text::ListComma)
-        );
-        draw_label(
-            svg,
-            (area.x, area.y + 12.0),
-            TextStyle::new(12.0, Colour::Text).bold(),
-            area.width,
-            &text,
-        );
+/// Returns the mean and the 99th percentile of the latency so far, as one line.
+pub fn latency_summary(canvas: &Canvas) -> String {
+    let all = &canvas.frame.view.metrics.all;
+    if all.tasks == 0 {
+        return canvas.translate(Text::BalanceNoneDone).to_owned();
     }
-}
-
-fn latency_labels(canvas: &Canvas) -> [String; 2] {
-    let stat = canvas.frame.view.metrics.all.turnaround;
-    [(Text::BalanceMean, stat.mean), (Text::BalanceTail, stat.p99)]
-        .map(|(text, it)| canvas.translate_with(text, &[&format_seconds(it)]))
+    let [mean, tail] = [all.turnaround.mean, all.turnaround.p99].map(format_seconds);
+    canvas.translate_with(Text::BalanceLatencySummary, &[&mean, &tail])
 }
 
 /// Draws a title, and a note at the right if it fits. Returns the area below.
@@ -75,123 +52,7 @@ pub fn draw_title_row(
     area.split_top(20.0, 0.0).1
 }
 
-/// Draws the histogram of the latencies so far, and the outline of the other run's over the same
-/// period. The first bar includes all shorter latencies.
-pub fn draw_latency_histogram(svg: &mut SvgBuilder, canvas: &Canvas, area: Area) {
-    let text =
-        canvas.other_run.map_or(Text::BalanceLatencyNote, |_| Text::BalanceLatencyWithBaseline);
-    let metrics = &canvas.frame.view.metrics;
-    let note = canvas.translate_with(text, &[&metrics.all.tasks.to_string()]);
-    let area =
-        draw_title_row(svg, area, name_style(), canvas.translate(Text::BalanceLatency), &note);
-
-    let bars = &metrics.series.latency.bars;
-    let bucket = |seconds: f64| 2.0 * libm::log2((seconds * 1e6).max(1.0));
-    let (Some(&(first_upper_bound, _)), Some(&(last_upper_bound, _))) = (bars.first(), bars.last())
-    else {
-        return draw_label(
-            svg,
-            (area.x, area.y + 16.0),
-            small_style(),
-            area.width,
-            canvas.translate(Text::BalanceNoneDone),
-        );
-    };
-
-    let baseline = canvas.other_run.map_or(&[][..], |it| &it.view.metrics.series.latency.bars);
-    let end_bucket = bucket(
-        baseline
-            .last()
-            .map_or(last_upper_bound, |&(upper_bound, _)| upper_bound.max(last_upper_bound)),
-    )
-    .round()
-        + 1.0;
-    let lowest = baseline.first().map_or(first_upper_bound, |bar| bar.0.min(first_upper_bound));
-    let first_bucket =
-        (bucket(lowest).round() - 1.0).clamp(end_bucket - BARS_MAX, end_bucket - BARS_MIN);
-
-    // Use fractions rather than counts, because the runs may finish different numbers of tasks.
-    let [shares, baseline] = [bars, baseline].map(|bars: &[_]| {
-        let mut shares = vec![0.0; (end_bucket - first_bucket) as usize];
-        let total = bars.iter().map(|&(_, count)| f64::from(count)).sum::<f64>();
-        for (upper_bound, count) in bars {
-            let index = (bucket(*upper_bound).round() - first_bucket - 1.0) as usize;
-            shares[index] += f64::from(*count) / total;
-        }
-        shares
-    });
-
-    let chart = area.split_top(35.0, 0.0).1;
-    let max_share = shares.iter().chain(&baseline).copied().fold(0.0, f64::max);
-    let chart = Area { height: (chart.height - 16.0).max(1.0), ..chart };
-    let x = |seconds: f64| {
-        chart.x + chart.width * ((bucket(seconds) - first_bucket) / (end_bucket - first_bucket))
-    };
-
-    let mut outline = format!("M{} {}", svg_number(chart.x), svg_number(chart.bottom()));
-    for (index, (share, baseline_share)) in shares.iter().zip(&baseline).enumerate() {
-        let cell = chart.cell(index, [shares.len(), 1], 1.5);
-        let _ = write!(
-            outline,
-            "V{}H{}",
-            svg_number(cell.bottom() - cell.height * baseline_share / max_share),
-            svg_number(cell.right())
-        );
-        if *share > 0.0 {
-            svg.rect(
-                cell.split_top(cell.height * (1.0 - share / max_share) - 1.0, 0.0).1,
-                1.0,
-                Style::fill(Colour::Indigo),
-            );
-        }
-    }
-    if canvas.other_run.is_some() {
-        svg.path(&outline, baseline_style());
-    }
-
-    svg.line(
-        [chart.x, chart.bottom(), chart.right(), chart.bottom()],
-        Style::line(Colour::StrongLine, 1.0),
-    );
-    let is_wide = chart.width / (end_bucket - first_bucket) >= 17.0;
-    let minor_ticks: &[f64] = if is_wide { &[3e-3, 0.03, 0.3, 3.0, 30.0] } else { &[] };
-    for &tick in [1e-4, 1e-3, 0.01, 0.1, 1.0, 10.0, 600.0, 36_000.0].iter().chain(minor_ticks) {
-        let text = format_seconds(tick);
-        if (x(tick) - chart.middle().0).abs() + text_width(small_style(), &text) / 2.0
-            < chart.width / 2.0 + 6.0
-        {
-            svg.text(
-                x(tick),
-                chart.bottom() + 15.0,
-                TextStyle::new(11.0, Colour::MutedText).centred(),
-                &text,
-            );
-        }
-    }
-
-    let stat = metrics.all.turnaround;
-    let [mean, tail] = latency_labels(canvas);
-    for (key, value, text, colour, y) in [
-        ("tail", stat.p99, tail, Colour::Orange, 12.0),
-        ("mean", stat.mean, mean, Colour::Text, 28.0),
-    ] {
-        let marker_x = x(value).clamp(chart.x, chart.right());
-        let style = TextStyle::new(13.0, colour).bold();
-        svg.line([marker_x, area.y + y - 10.0, marker_x, chart.bottom()], Style::line(colour, 1.5));
-        let width = text_width(style, &text);
-        let left = if marker_x - 5.0 - width >= chart.x {
-            marker_x - 5.0 - width
-        } else {
-            (marker_x + 5.0).min(chart.right() - width)
-        };
-        keyed_group(svg, key, (0.0, 0.0), |svg| {
-            svg.haloed_text((left, area.y + y), style, Colour::Panel, &text)
-        });
-    }
-}
-
-/// Draws the balancer's recent picks of a worker or the history of the waiting tasks, which says
-/// more about a central queue and about two runs with a slow worker.
+/// Draws the balancer's recent picks of a worker, or all its picks at the end of a run with faults.
 pub fn draw_decision_history(
     svg: &mut SvgBuilder,
     canvas: &Canvas,
@@ -199,14 +60,6 @@ pub fn draw_decision_history(
     area: Area,
 ) {
     let frame = canvas.frame;
-    let has_slow_worker = canvas.other_run.is_some()
-        && matches!(frame.session().model().script()[..], [Step { input: Input::Slow(_), .. }, ..]);
-    if frame.view.binding == Binding::Late || has_slow_worker {
-        let scale = waiting_chart::draw_chart(svg, canvas, Text::BalanceWaiting, area);
-        scale.draw_vertical_line(svg, frame.view.now, Style::line(Colour::Accent, 1.5));
-        return;
-    }
-
     let arms = bandit_arm_names(frame, canvas.lang);
     let workers = visible_workers(frame, ((area.height - 20.0) / 7.0) as usize, |_| false);
     // The latest picks may be long after the fault or the change that a finished run was about.

@@ -4,8 +4,8 @@
 //! If all regions have coordinates, they are drawn to scale on a grid of meridians and parallels.
 //! Otherwise they are arranged on an ellipse.
 
-use super::columns::unavailable_reason;
 use super::recent::RecentPicks;
+use super::workers::unavailable_reason;
 use crate::drawing::{Point, draw_card_background, text_width};
 use crate::frame::Frame;
 use crate::numbers::{format_duration, format_percent};
@@ -78,10 +78,6 @@ impl<'a> RegionMap<'a> {
         let row = |a| regions.iter().map(|b| latency(a, b).or_else(|| latency(b, a))).collect();
         let latencies = regions.iter().map(row).collect();
         Some(Self { regions, latencies })
-    }
-
-    pub fn is_to_scale(&self) -> bool {
-        self.regions.iter().all(|region| region.location.is_some())
     }
 
     /// Draws the map, with arrows for the load balancer's `recent` choices of a worker.

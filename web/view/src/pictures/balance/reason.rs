@@ -5,20 +5,29 @@ use super::recent::Pick;
 use crate::frame::Frame;
 use crate::numbers::{format_duration, format_trimmed};
 use crate::text::{Lang, Text, policy_name, policy_name_by_key};
-use std::cmp::Ordering;
 use switchyard_api::balance::{Balance, BalancePolicy};
 use switchyard_api::clock::{Duration, LONGEST_MICROS};
 use switchyard_api::ids::NodeId;
 use switchyard_api::policy::{Family as _, ParamKind, Value};
 use switchyard_api::scenario::Binding;
 
+/// The maximum number of scores in an explanation.
+const SCORES_MAX: usize = 64;
+
 /// The explanation of one decision.
 pub struct PickExplanation {
-    /// The compared workers with their labels: first the chosen one, then the runner-up.
-    pub labels: Vec<(NodeId, String)>,
-    /// The deciding comparison, such as `1 < 4`. Empty if there was none.
-    pub comparison: String,
+    /// The workers that were compared, beginning with the chosen one.
+    pub scores: Vec<Score>,
     pub sentence: String,
+}
+
+/// The reason for or against one worker.
+pub struct Score {
+    pub node: NodeId,
+    /// The reason in words, such as `2 active` or `its turn`. It may be empty.
+    pub label: String,
+    /// The compared value alone, such as `2`. It is empty if the balancer compares nothing.
+    pub value: String,
 }
 
 /// The texts for a balancer that compares scores: the sentence template, the template for a
@@ -32,8 +41,7 @@ impl PickExplanation {
         let candidates = pick.candidates(frame);
         let names = [frame.task_name(pick.task), frame.node_name(pick.node)];
         let simple_reason = |sentence, label: &str, detail: &str| Self {
-            labels: vec![(pick.node, label.to_owned())],
-            comparison: String::new(),
+            scores: vec![Score { node: pick.node, label: label.to_owned(), value: String::new() }],
             sentence: lang.translate_with(sentence, &[&names[0], &names[1], detail]),
         };
 
@@ -168,25 +176,16 @@ fn from_comparison(
         Text::BalanceRoutedNearer if chosen_value == 0 => Text::BalanceRoutedLocal,
         _ => sentence,
     };
-    let comparison = match chosen_value.cmp(&runner_up_value) {
-        Ordering::Less => format!("{chosen_score} < {runner_up_score}"),
-        Ordering::Equal => lang.translate(Text::BalanceTie).to_owned(),
-        Ordering::Greater => format!("{chosen_score} > {runner_up_score}"),
-    };
 
     let labelled = |&(node, value): &(NodeId, i64)| {
         let value = score(lang, value);
-        (node, label.map_or_else(|| value.clone(), |label| lang.translate_with(label, &[&value])))
+        let label = label.map_or_else(|| value.clone(), |it| lang.translate_with(it, &[&value]));
+        Score { node, label, value }
     };
     let chosen_text =
-        if sentence == Text::BalanceRoutedTie { labelled(chosen).1 } else { chosen_score };
+        if sentence == Text::BalanceRoutedTie { labelled(chosen).label } else { chosen_score };
     Some(PickExplanation {
-        labels: [chosen, runner_up]
-            .into_iter()
-            .chain(others.iter().filter(|(node, _)| *node != runner_up_node))
-            .map(labelled)
-            .collect(),
-        comparison,
+        scores: candidates.iter().take(SCORES_MAX).map(labelled).collect(),
         sentence: lang.translate_with(
             sentence,
             &[

@@ -26,6 +26,8 @@ pub struct Pick {
     pub balancer: Option<usize>,
     /// The worker that had the task before.
     pub previous_node: Option<NodeId>,
+    /// Whether this is the task's first assignment, and not a move to another worker.
+    pub is_first: bool,
     /// Whether the request attempt that the task serves has since failed.
     pub has_failed: bool,
 }
@@ -56,8 +58,6 @@ impl Pick {
 pub struct RecentPicks {
     /// The decisions, newest first.
     pub picks: Vec<Pick>,
-    /// The recent number of arrivals per second.
-    pub arrival_rate: f64,
     /// The latest event that affected a worker or a policy.
     pub last_event: Option<Event>,
 }
@@ -67,8 +67,6 @@ impl RecentPicks {
         let trace = frame.trace();
         let mut recent = Self::default();
         let mut failed = Vec::new();
-        let mut arrivals = 0;
-        let mut first_arrival = frame.view.now;
 
         // `view.next` is the sequence number of the first event that has not happened yet.
         for event in trace.until(frame.view.next).rev().take(LOOK_BACK) {
@@ -80,7 +78,7 @@ impl RecentPicks {
             }
             match event.kind {
                 EventKind::TaskAssigned { .. } if recent.picks.len() == PICKS_MAX => break,
-                EventKind::TaskAssigned { task, node, why: reason, .. } => {
+                EventKind::TaskAssigned { task, node, attempt, why: reason } => {
                     for later in recent.picks_of_task(task) {
                         later.previous_node = later.previous_node.or(Some(node));
                     }
@@ -101,6 +99,7 @@ impl RecentPicks {
                         node,
                         balancer,
                         previous_node: None,
+                        is_first: attempt == 1,
                         has_failed,
                     });
                 }
@@ -108,8 +107,6 @@ impl RecentPicks {
                     for pick in recent.picks_of_task(task) {
                         pick.class = class;
                     }
-                    arrivals += 1;
-                    first_arrival = event.at;
                 }
                 EventKind::Resilience(ref incident) => {
                     if let ResilienceEvent::AttemptFailed { task, .. } = **incident {
@@ -119,9 +116,6 @@ impl RecentPicks {
                 _ => {}
             }
         }
-
-        let span = frame.view.now.since(first_arrival).as_secs_f64();
-        recent.arrival_rate = if span > 0.0 { f64::from(arrivals - 1) / span } else { 0.0 };
         recent
     }
 

@@ -1,4 +1,5 @@
 use super::PICTURE;
+use super::drawn_yard::DrawnYard;
 use crate::frame::Frame;
 use crate::pictures::test_support::{
     DESKTOP_SIZE, RenderedPicture, assert_picture_invariants, for_each_frame, player,
@@ -39,24 +40,23 @@ fn picture_is_legible_for_every_scenario() {
 }
 
 #[test]
-fn queue_lengths_match_the_trace() {
+fn a_track_shows_or_counts_every_task_of_its_worker() {
     let mut max_count = 0;
     for_each_frame(&mut player("fast-and-slow-round-robin"), 6, |frame| {
-        let mut waiting = [0; 6];
+        let mut held = [0; 6];
         // `view.next` is the sequence number of the first event that has not happened yet.
         for event in frame.trace().until(frame.view.next) {
             match event.kind {
-                EventKind::TaskAssigned { node, .. } => waiting[node.index()] += 1,
-                EventKind::TaskStarted { node, .. } => waiting[node.index()] -= 1,
+                EventKind::TaskAssigned { node, .. } => held[node.index()] += 1,
+                EventKind::TaskFinished { node, .. } => held[node.index()] -= 1,
                 _ => {}
             }
         }
-        let drawn = RenderedPicture::render(frame, Lang::En, DESKTOP_SIZE);
-        assert!(drawn.items_with_prefix("worker-").is_sorted_by_key(|(_, position)| position.0));
-        for (node, count) in waiting.into_iter().enumerate() {
-            let shown =
-                drawn.texts_of(&format!("worker-{node}")).iter().find_map(|text| text.parse().ok());
-            assert_eq!(shown.unwrap_or(0), count, "{node} at {}", frame.view.now);
+
+        let drawn = DrawnYard::new(frame, DESKTOP_SIZE);
+        for (node, count) in held.into_iter().enumerate() {
+            let track = format!("track-{node}");
+            assert_eq!(drawn.bars(&track).len() + drawn.overflow(&track), count, "{track}");
             max_count = max_count.max(count);
         }
     });
@@ -64,7 +64,7 @@ fn queue_lengths_match_the_trace() {
 }
 
 #[test]
-fn two_choices_caption_reports_the_task_counts() {
+fn the_scores_are_the_task_counts_at_the_newest_decision() {
     let text = "version: 1\nuntil: 60s\nnodes: [{count: 8}]\npolicies: {balance: power_of_d_choices}\n\
                 workload: [{arrivals: {poisson: {rate: 7}}, service: {exponential: {mean: 1s}}}]";
     for_each_frame(&mut player(text), 6, |frame| {
@@ -73,29 +73,71 @@ fn two_choices_caption_reports_the_task_counts() {
         for event in frame.trace().until(frame.view.next) {
             match event.kind {
                 EventKind::TaskAssigned { node, .. } => {
-                    last = Some((node, held[node.index()]));
+                    last = Some((node, held));
                     held[node.index()] += 1;
                 }
                 EventKind::TaskCompleted { node, .. } => held[node.index()] -= 1,
                 _ => {}
             }
         }
-        let Some((node, count)) = last else { return };
+        let Some((chosen, counts)) = last else { return };
         if frame.view.over {
             return;
         }
 
         let drawn = RenderedPicture::render(frame, Lang::En, DESKTOP_SIZE);
-        let caption = (PICTURE.caption)(frame, Lang::En).text;
-        assert_eq!(drawn.texts_of("score-0"), vec![&*format!("{count} active ✓")]);
-        assert_eq!(drawn.items_with_prefix("score-").len(), 2);
-        let has = |part: String| caption.contains(&part);
-        assert!(has(format!("went to {}, ", frame.node_name(node))), "{caption}");
-        assert!(
-            has(format!("{count} active, and not")) || has(format!("({count} active)")),
-            "{caption}"
-        );
+        let nodes: Vec<usize> = drawn
+            .items_with_prefix("score-")
+            .iter()
+            .map(|(node, _)| node.parse().unwrap())
+            .collect();
+        assert_eq!((nodes.len(), nodes[0]), (2, chosen.index()));
+        for node in nodes {
+            assert_eq!(
+                drawn.texts_of(&format!("score-{node}")),
+                [format!("{} active", counts[node])]
+            );
+        }
     });
+}
+
+#[test]
+fn tasks_that_run_at_once_lie_side_by_side_and_the_queue_begins_behind_the_longest() {
+    let scenario = "{version: 1, nodes: [{count: 2, cpu: 2}], workload: [{tasks: [\
+        {work: 4s}, {work: 1s}, {work: 2s}, {work: 1s}, {work: 3s}]}]}";
+    let drawn = DrawnYard::new(&frame_at(scenario, 0), DESKTOP_SIZE);
+    let [long, short, queued] = drawn.bars("track-0")[..] else {
+        panic!("three tasks are expected")
+    };
+    assert!((long.right() - short.right()).abs() < 0.2 && !long.inset(0.2, 0.2).overlaps(short));
+    assert!((queued.right() - long.x).abs() < 0.2);
+    assert!((queued.width / short.width - 1.5).abs() < 0.01);
+}
+
+#[test]
+fn an_interrupted_task_says_so() {
+    let scenario = "{version: 1, nodes: [{count: 2}], policies: {queue: srtf}, workload: [{tasks: [\
+        {work: 8s}, {work: 8s}, {arrival: 1s, work: 2s}]}]}";
+    let drawn = RenderedPicture::render(&frame_at(scenario, 2), Lang::En, DESKTOP_SIZE);
+    assert!(drawn.texts.iter().any(|(text, ..)| text == "interrupted, 7.0 s left"));
+}
+
+#[test]
+fn workers_without_a_track_are_counted_and_a_slow_one_keeps_its_track() {
+    let scenario = "{version: 1, until: 9s, nodes: [{count: 100}], script: [{at: 1s, slow: {node: w90, factor: 0.5}}], \
+        workload: [{arrivals: {poisson: {rate: 20}}, service: {fixed: 1s}}]}";
+    let drawn = RenderedPicture::render(&frame_at(scenario, 2), Lang::En, DESKTOP_SIZE);
+    assert_eq!(drawn.items_with_prefix("worker-").len(), 24);
+    assert_eq!(drawn.texts_of("worker-89")[0], "w90");
+    assert!(drawn.texts.iter().any(|(text, ..)| text == "Not shown: 76 workers, 0 waiting"));
+}
+
+#[test]
+fn a_moved_task_counts_once_among_the_last_tasks() {
+    let frame = frame_at("migration", 15);
+    let recent = super::recent::RecentPicks::from_frame(&frame);
+    assert!(recent.count(|pick| !pick.is_first) > 5);
+    assert!(recent.count(|pick| pick.is_first) as u64 <= frame.view.tally.arrived);
 }
 
 #[test]
@@ -124,7 +166,7 @@ fn worker_faults_appear_in_picture_and_caption() {
                 .any(|text| text.0 == drawn),
             "{scenario}"
         );
-        assert!((PICTURE.caption)(&frame, Lang::En).detail.starts_with(caption), "{scenario}");
+        assert!((PICTURE.caption)(&frame, Lang::En).text.starts_with(caption), "{scenario}");
     }
 }
 
@@ -159,8 +201,10 @@ fn the_last_frame_shows_a_queue_that_has_drained() {
         longest = frame.view.workers.iter().map(|it| it.queue.length).fold(longest, usize::max);
     });
     let drawn = RenderedPicture::render(&frame_at("slow-node", 180), Lang::En, DESKTOP_SIZE);
-    let outlined =
-        drawn.texts.iter().filter_map(|(text, ..)| text.strip_prefix("max ")?.parse().ok());
+    let outlined = drawn
+        .texts
+        .iter()
+        .filter_map(|(text, ..)| text.strip_prefix("longest queue: ")?.parse().ok());
     let outlined: usize = outlined.max().unwrap();
     assert!((longest..longest + 4).contains(&outlined), "{outlined}, {longest}");
     assert!(drawn.texts.iter().any(|(text, ..)| text == "red: down or slow"));
@@ -202,6 +246,6 @@ fn errors_of_one_worker_are_not_reported_as_none() {
         script: [{at: 10s, set_errors: {nodes: {w1: 0.5}}}]}";
     let mut player = player(scenario);
     player.seek(Time(10_010_000));
-    let caption = (PICTURE.caption)(&player.frame(), Lang::En).text;
-    assert!(!caption.contains("answer 0 %"), "{caption}");
+    let caption = (PICTURE.caption)(&player.frame(), Lang::En).detail;
+    assert!(caption.starts_with("At ") && !caption.contains("answer 0 %"), "{caption}");
 }

@@ -4,7 +4,7 @@ use super::model::{JobModel, JobStructure, Straggler};
 use super::tile::TileState;
 use crate::frame::Frame;
 use crate::numbers::{format_percent, format_trimmed};
-use crate::pictures::balance::columns::unavailable_reason;
+use crate::pictures::balance::workers::unavailable_reason;
 use crate::pictures::gantt_helpers::{
     duration_label, latest_ranked_event, result_caption, run_time_and_node, seconds_label,
 };

@@ -1,7 +1,7 @@
 //! A snapshot of a job: its structure, and the stragglers that delay it.
 
 use crate::frame::Frame;
-use crate::pictures::balance::columns::unavailable_reason;
+use crate::pictures::balance::workers::unavailable_reason;
 use crate::pictures::gantt_helpers::listed_tasks;
 use crate::text::Lang;
 use switchyard_api::clock::{Duration, Time};

@@ -9,7 +9,7 @@ use crate::drawing::{
     draw_centred_label, draw_label, heading_style, pending_style, small_style, text_width,
 };
 use crate::numbers::{format_percent, format_trimmed};
-use crate::pictures::balance::columns::unavailable_reason;
+use crate::pictures::balance::workers::unavailable_reason;
 use crate::pictures::canvas::{ClickAction, clickable_group, keyed_group};
 use crate::text::Text;
 use switchyard_api::view::{Health, TaskView, WorkerView};

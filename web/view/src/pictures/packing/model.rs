@@ -3,7 +3,7 @@
 
 use crate::frame::Frame;
 use crate::numbers::format_trimmed;
-use crate::pictures::balance::columns::unavailable_reason;
+use crate::pictures::balance::workers::unavailable_reason;
 use crate::text::{Lang, Text, class_name};
 use switchyard_api::clock::Time;
 use switchyard_api::ids::{ClassId, TaskId};

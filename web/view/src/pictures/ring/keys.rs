@@ -5,7 +5,7 @@ use super::owners::{
     AssignmentMethod, ITEMS_MAX, ItemState, Owners, RingItem, collect_ring_points,
 };
 use crate::frame::Frame;
-use crate::pictures::balance::columns::is_ejected;
+use crate::pictures::balance::workers::is_ejected;
 use crate::text::Text;
 use crate::timeline::periods::Condition;
 use std::cell::RefCell;

@@ -5,7 +5,7 @@ use super::owners::{AssignmentMethod, MOVED_COLOUR, Owners, node_colour};
 use crate::drawing::{draw_centred_label, heading_style, name_style};
 use crate::pictures::Canvas;
 use crate::pictures::balance::charts::draw_title_row;
-use crate::pictures::balance::columns::visible_workers;
+use crate::pictures::balance::workers::visible_workers;
 use crate::pictures::canvas::keyed_group;
 use crate::text::Text;
 use crate::ticks;

@@ -5,7 +5,7 @@ use super::dots::{Dots, Grid};
 use super::owners::{MOVED_COLOUR, Owners, node_colour};
 use crate::drawing::{draw_centred_label, heading_style, name_style, pending_style, small_style};
 use crate::pictures::balance::charts::draw_title_row;
-use crate::pictures::balance::columns::{unavailable_reason, visible_workers, worker_label};
+use crate::pictures::balance::workers::{unavailable_reason, visible_workers, worker_label};
 use crate::pictures::canvas::{clickable_group, keyed_group};
 use crate::pictures::{Canvas, ClickAction};
 use crate::text::Text;

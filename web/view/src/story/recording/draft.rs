@@ -35,6 +35,8 @@ struct StoredStep {
     point: String,
     say: LocalisedText,
     ask: Option<Step>,
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    button: Option<LocalisedText>,
 }
 
 impl Recording {
@@ -86,6 +88,7 @@ impl StoredStep {
             point: step.point.clone(),
             say: step.say.clone(),
             ask: step.ask.clone().map(|input| Step { at: Time::ZERO, input }),
+            button: step.button.clone(),
         }
     }
 
@@ -99,6 +102,7 @@ impl StoredStep {
             point: self.point,
             say: self.say,
             ask: self.ask.map(|step| step.input),
+            button: self.button,
         }
     }
 }
