@@ -1,39 +1,31 @@
-//! The caption under the stage (the animated view of the run): the latest event, paced so that it
-//! can be read.
-//!
-//! During playback each sentence stays long enough to be read. Events skipped in the meantime
-//! appear in the event list. The numbers in a sentence keep up with the picture.
+//! The caption under the stage (the animated view of the run), with its buttons. [`PacedCaption`]
+//! decides which sentence is shown during playback.
 
 use crate::browser;
 use crate::state::{Command, Scene};
 use crate::widgets::headline::scenario_headline_text;
 use crate::widgets::icons::icon;
 use crate::widgets::script::editor_button;
-use switchyard_api::subject::PictureKind;
 use switchyard_view::frame::SystemRun;
-use switchyard_view::pictures::{Picture, run_summary};
+use switchyard_view::pictures::{PacedCaption, Picture, Stage, run_summary};
 use switchyard_view::script::role_for_picture;
 use switchyard_view::story::OPENING_STORY;
 use switchyard_view::text::Text;
 use switchyard_view::wording::caption::StageCaption;
 use yew::{Component, Context, Html, html};
 
-/// Minimum time that a sentence is shown during playback, in milliseconds.
-const READ_MS: f64 = 1_600.0;
-
 /// The caption component.
 pub struct Caption {
-    caption: StageCaption,
-    /// Wall-clock time at which the current sentence appeared, in milliseconds.
-    since_ms: f64,
+    caption: PacedCaption,
 }
 
-/// Returns the caption for what is on the stage: a picture dedicated to the scenario's topic, or
-/// the whole cluster.
-fn caption(scene: &Scene) -> StageCaption {
+/// Returns the contents of the stage: a picture dedicated to the scenario's topic, or the whole
+/// cluster.
+fn stage(scene: &Scene) -> Stage {
     let Scene { frame, ui, .. } = scene;
-    let caption = (Picture::of_kind(ui.picture_kind(frame)).caption)(frame, ui.lang);
-    scene.extras.caption(scene, caption)
+    let kind = ui.picture_kind(frame);
+    let caption = scene.extras.caption(scene, (Picture::of_kind(kind).caption)(frame, ui.lang));
+    Stage { frame: frame.clone(), kind, lang: ui.lang, caption, now_ms: browser::now_ms() }
 }
 
 /// Returns the caption of a system of tiers, given that of its picture.
@@ -64,30 +56,6 @@ fn compared_systems(scene: &Scene) -> Option<StageCaption> {
     };
     let detail = line(other_name, system.previous.as_deref()?)?;
     Some(StageCaption { text: line(name, &system.run)?, detail })
-}
-
-/// Returns whether two sentences have the same words. Names such as `w2` count as words.
-fn differs_only_in_numbers(first: &str, second: &str) -> bool {
-    fn words(text: &str) -> impl Iterator<Item = &str> {
-        let is_numeral = |ch: char| ch.is_ascii_digit() || ch == '.';
-        text.split([' ', '，', '：', '；', '/'])
-            .map(move |word| word.trim_start_matches(is_numeral))
-    }
-    words(first).eq(words(second))
-}
-
-/// Returns whether a fault or another marked event since `old` has outdated the caption.
-fn has_new_mark(scene: &Scene, old: &Scene) -> bool {
-    let mut marks = scene.frame.timeline.marks().iter();
-    marks.any(|mark| old.frame.view.now < mark.at && mark.at <= scene.frame.view.now)
-}
-
-/// Returns whether the second line reports the present state instead of explaining the sentence.
-fn has_status_line(scene: &Scene) -> bool {
-    matches!(
-        scene.ui.picture_kind(&scene.frame),
-        PictureKind::Queue | PictureKind::Balance | PictureKind::Job | PictureKind::Requests
-    )
 }
 
 /// Renders a picture's buttons: one opens the policy editor, and one toggles between the picture
@@ -131,56 +99,18 @@ impl Component for Caption {
     type Properties = Scene;
 
     fn create(cx: &Context<Self>) -> Self {
-        let scene = cx.props();
-        Self { caption: caption(scene), since_ms: browser::now_ms() }
+        Self { caption: PacedCaption::new(stage(cx.props())) }
     }
 
     fn changed(&mut self, cx: &Context<Self>, old: &Scene) -> bool {
         let scene = cx.props();
-        let mut new_caption = caption(scene);
-        let is_new_sentence = !differs_only_in_numbers(&new_caption.text, &self.caption.text);
-        let now = browser::now_ms();
-
-        let is_same_context = scene.frame.run_id == old.frame.run_id
-            && (scene.ui.lang, scene.ui.prefers_picture) == (old.ui.lang, old.ui.prefers_picture);
-        // Update at once when the leader changes, or a caption about the election would contradict
-        // the headline.
-        let is_same_context = is_same_context
-            && scene.frame.leader().map(|leader| leader.id)
-                == old.frame.leader().map(|leader| leader.id);
-        // The player gives each step of a followed task its time, and an action needs an answer.
-        let is_paced = scene.frame.is_speed_auto
-            && !scene.ui.shows_picture(&scene.frame)
-            && scene.frame.is_following();
-        let keeps_current = scene.frame.playing
-            && !is_paced
-            // The first frame describes a run in which nothing has arrived yet.
-            && old.frame.view.now.0 > 0
-            && scene.frame.undo_redo == old.frame.undo_redo
-            && is_same_context
-            && !has_new_mark(scene, old)
-            && is_new_sentence
-            && now - self.since_ms < READ_MS;
-
-        if keeps_current {
-            new_caption.text.clone_from(&self.caption.text);
-            if !has_status_line(scene)
-                && !differs_only_in_numbers(&new_caption.detail, &self.caption.detail)
-            {
-                new_caption.detail.clone_from(&self.caption.detail);
-            }
-        } else if is_new_sentence {
-            self.since_ms = now;
-        }
-
-        let has_changed = new_caption != self.caption;
-        self.caption = new_caption;
+        let has_changed = self.caption.update(stage(scene));
         has_changed || scene.ui != old.ui || scene.frame.at_end() != old.frame.at_end()
     }
 
     fn view(&self, cx: &Context<Self>) -> Html {
         let scene = cx.props();
-        let StageCaption { text, detail } = &self.caption;
+        let StageCaption { text, detail } = self.caption.shown();
         if scene.ui.presentation.is_some() || scene.ui.mode.story.is_some() {
             return html! { <><p data-testid="said">{ text }</p><p data-testid="said-more">{ detail }</p></> };
         }
@@ -199,17 +129,5 @@ impl Component for Caption {
                 }
             </div>
         }
-    }
-}
-
-#[cfg(test)]
-mod tests {
-    use super::*;
-
-    #[test]
-    fn a_new_name_makes_a_new_sentence_but_a_new_number_does_not() {
-        assert!(differs_only_in_numbers("Goodput is 69 /s.", "Goodput is 7.5 /s."));
-        assert!(differs_only_in_numbers("已完成：9，共 20 个。", "已完成：10，共 20 个。"));
-        assert!(!differs_only_in_numbers("T1 went to w2.", "T2 went to w2."));
     }
 }

@@ -32,6 +32,7 @@ pub(crate) mod paxos;
 pub(crate) mod logs;
 pub(crate) mod system;
 
+mod pacing;
 mod outcome;
 mod comparison;
 mod contrast;
@@ -49,6 +50,7 @@ pub use contrast::Contrast;
 pub use knob::{Knob, KnobChoice};
 pub use logs::captions::describe as describe_logs;
 pub use outcome::{FinalMetrics, MetricChange};
+pub use pacing::{PacedCaption, Stage};
 pub use parts::Parts;
 pub use results::WrittenResults;
 pub use ring::ring_items;
