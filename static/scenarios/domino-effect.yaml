@@ -1,6 +1,6 @@
 version: 1
 title: "EDF under overload: the domino effect"
-summary: Three periodic tasks together need 125 % of a processor. Under earliest deadline first, one after another misses its deadline. Under rate-monotonic scheduling, only the task with the longest period would be late.
+summary: Three periodic tasks together need 125 % of a processor. Under earliest deadline first, one after another misses its deadline. Under rate-monotonic scheduling, the task with the shortest period would always be on time, the second would miss half its deadlines, and the third would starve.
 until: 2m
 nodes:
   - {name: cpu}

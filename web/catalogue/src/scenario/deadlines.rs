@@ -20,7 +20,7 @@ pub(super) const ENTRIES: &[Entry] = &[
     Entry {
         key: "domino-effect",
         title_zh: "过载时的多米诺效应",
-        summary_zh: "三个周期任务共需处理器的 125%。用最早截止时间优先，它们一个接一个地逾期，周期短的也不例外；用速率单调调度，只有周期最长的任务受影响。",
+        summary_zh: "三个周期任务共需处理器的 125%。用最早截止时间优先，它们一个接一个地逾期，周期短的也不例外；用速率单调调度，周期最短的任务总能按时完成，第二个有一半逾期，第三个则一直得不到运行。",
         headline_en: "Domino effect: at 125 % load, earliest deadline first makes one task after another miss its deadline.",
         headline_zh: "多米诺效应：负载达到 125% 时，最早截止时间优先让任务一个接一个地超时。",
     },
