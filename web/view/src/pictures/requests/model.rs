@@ -269,6 +269,14 @@ impl Tier {
         }
     }
 
+    /// Returns the amount that a failure at the time `at` adds to the rate of its `reason`. Servers
+    /// can be reached again from the moment of their restart, so earlier failures no longer count.
+    fn failure_rate(&self, reason: Failure, at: Time) -> f64 {
+        let period =
+            if reason == Failure::Unreachable { self.output_period } else { self.input_period };
+        period.rate_of(at)
+    }
+
     /// Returns the stream index for the given `class` and one-based `attempt` number.
     fn stream_index(&self, class: ClassId, attempt: u32) -> usize {
         let index = match self.classes.len() {
@@ -349,7 +357,7 @@ impl RateCounter<'_> {
                 let tier = model.tier(class)?;
                 let is_refused = admission_rule.is_some() && site == Site::Gateway;
                 tier.lost[if is_refused { LOST_AT_ADMISSION } else { LOST_AT_SERVER }].0
-                    [reason as usize] += tier.input_period.rate_of(at);
+                    [reason as usize] += tier.failure_rate(reason, at);
                 let stream = tier
                     .stream_index(class, 1 + u32::from(self.retries.binary_search(&task).is_ok()));
                 tier.streams[stream].refused_by_admission +=
@@ -374,14 +382,14 @@ impl RateCounter<'_> {
             }
             ResilienceEvent::WorkWasted { .. } => tier.wasted += tier.output_period.rate_of(at),
             ResilienceEvent::AttemptFailed { reason, .. } => {
-                tier.failed_attempts.0[reason as usize] += tier.input_period.rate_of(at)
+                tier.failed_attempts.0[reason as usize] += tier.failure_rate(reason, at)
             }
             ResilienceEvent::RequestRetried { attempt, .. } => {
                 tier.retried += tier.input_period.rate_of(at);
                 tier.highest_attempt = tier.highest_attempt.max(attempt);
             }
             ResilienceEvent::RequestFailed { reason, attempts, guard, .. } => {
-                tier.failed.0[reason as usize] += tier.input_period.rate_of(at);
+                tier.failed.0[reason as usize] += tier.failure_rate(reason, at);
                 if guard.is_some() || reason == Failure::ConcurrencyLimit {
                     tier.lost[LOST_AT_GUARD].0[reason as usize] += tier.input_period.rate_of(at);
                     if attempts > 0 {

@@ -342,3 +342,11 @@ fn the_gauge_of_codel_has_the_oldest_wait_under_lifo() {
     let [wait, _] = tier.gauges[super::model::ADMISSION_GAUGE].readings[0].value_and_max;
     assert!((wait - frame.view.now.since(since).as_secs_f64()).abs() < 0.01, "{wait}");
 }
+
+#[test]
+fn a_restarted_server_no_longer_counts_as_unreachable() {
+    let mut player = player("backoff");
+    player.seek(Time(7_500_000));
+    let caption = (PICTURE.caption)(&player.frame(), Lang::En);
+    assert!(caption.text.starts_with("Requests back off"), "{caption:?}");
+}
