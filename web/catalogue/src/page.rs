@@ -50,6 +50,7 @@ mod inspector;
 mod panels;
 mod control_plane;
 mod narration;
+mod past_events;
 mod disks;
 mod containers;
 mod events;
@@ -116,6 +117,7 @@ const SECTIONS: &[Section] = &[
     panels::SECTION,
     control_plane::SECTION,
     narration::SECTION,
+    past_events::SECTION,
     disks::SECTION,
     containers::SECTION,
     events::SECTION,

@@ -19,6 +19,7 @@ pub mod sandbox;
 pub mod headline;
 pub mod cluster;
 pub mod caption;
+pub mod past;
 pub mod status;
 pub mod vocabulary;
 pub mod funnel;
@@ -369,12 +370,10 @@ pub fn narrate(frame: &Frame, lang: Lang) -> Narration {
         .filter(|last_mark| view.now.since(last_mark.at) <= max_age)
         .and_then(|last_mark| last_mark.event(&trace))
     {
-        return Narration { text: event_headline(frame, lang, event), reports_event: true };
+        return Narration { text: past::dated_event(frame, lang, event), reports_event: true };
     }
 
     if view.next == Seq(0) {
-        // A caption stays long enough to be read, so this one must remain true after the first
-        // events.
         return status_text(match view.control.len() {
             2.. => lang.translate(Text::NarrateStartNoLeader).to_owned(),
             _ => lang.translate_count(
@@ -436,6 +435,16 @@ pub fn event_headline(frame: &Frame, lang: Lang, event: &Event) -> String {
 /// requeued as a result, if any. Otherwise returns [`sentence`].
 pub fn caption_sentence(frame: &Frame, lang: Lang, event: &Event) -> String {
     let EventKind::NodeDown { node, .. } = event.kind else { return sentence(frame, lang, event) };
+    match requeued_count(frame, event) {
+        0 => sentence(frame, lang, event),
+        1 => lang.translate_with(Text::NarrateRequeuedOne, &[&frame.node_name(node)]),
+        count => lang
+            .translate_with(Text::NarrateRequeued, &[&frame.node_name(node), &count.to_string()]),
+    }
+}
+
+/// Returns the number of tasks that were requeued because `event` declared their node down.
+fn requeued_count(frame: &Frame, event: &Event) -> usize {
     let trace = frame.trace();
     let after = trace
         .since(event.seq)
@@ -443,12 +452,7 @@ pub fn caption_sentence(frame: &Frame, lang: Lang, event: &Event) -> String {
     let requeued = after.filter(|later| {
         matches!(later.kind, EventKind::TaskRequeued { reason: RequeueReason::NodeLost, .. })
     });
-    match requeued.count() {
-        0 => sentence(frame, lang, event),
-        1 => lang.translate_with(Text::NarrateRequeuedOne, &[&frame.node_name(node)]),
-        count => lang
-            .translate_with(Text::NarrateRequeued, &[&frame.node_name(node), &count.to_string()]),
-    }
+    requeued.count()
 }
 
 /// Returns the display name of `site`.

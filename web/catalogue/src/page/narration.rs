@@ -45,6 +45,7 @@ texts! {
     StatusNoMajoritySide: "The network is partitioned, and no side has a majority.", "网络分区：哪一侧都凑不齐多数派。";
     StatusHoldsLease: "{0} is the primary while its lease lasts.", "租约到期之前，{0} 是主节点。";
     StatusHoldsLock: "{0} leads, because it holds lock {1}.", "{0} 持有锁 {1}，因此是领导者。";
+    StatusAvailability: "So far, the service has been available {0} % of the time. Outages: {1}.", "到目前为止，服务可用率为 {0}%，共中断 {1} 次。";
     CaptionAwaitsLease: "Only the view service can name a new primary, once the lease ends.", "要等租约到期，才能由视图服务指定新的主节点。";
     CaptionCannotSucceed: "It reaches no majority, so this cannot succeed.", "它联系不上多数节点，因此不会成功。";
     CaptionRivals: "{0} compete for votes in term {1}.", "{0} 在任期 {1} 争夺选票。";

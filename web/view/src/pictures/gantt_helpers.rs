@@ -163,6 +163,11 @@ pub fn duration_label(span: Duration) -> String {
     }
 }
 
+/// Puts the time `at`, as the axis of a Gantt chart shows it, before `sentence`.
+pub fn dated(lang: Lang, at: Time, sentence: &str) -> String {
+    lang.translate_with(Text::CaptionAt, &[&duration_label(at.since(Time::ZERO)), sentence])
+}
+
 /// Formats a number of seconds like [`duration_label`].
 pub fn seconds_label(value: f64) -> String {
     duration_label(Duration::from_secs_f64(value).unwrap_or_default())

@@ -1,11 +1,12 @@
 //! The caption of the stage, the animated picture of the whole cluster. An election is narrated
 //! step by step: the timeout, the votes and the new leader. So is the way of a followed task.
 //!
-//! An event is reported only while it is consistent with the current state. After that, the caption
-//! comes from [`status`].
+//! A step of an election is reported only while it is consistent with the current state. After
+//! that, the caption comes from [`status`]. Other events are told with their time.
 
 pub use super::StageCaption;
 use super::end_summary::end_caption;
+use super::past::dated_event;
 use super::status::{self, describe_crash_effect, describe_cuts, describe_leadership};
 use super::task_step::step_caption;
 use super::{caption_duration, describe_disk_faults, event_headline, narrate, task_summary};
@@ -174,7 +175,7 @@ fn control_plane_caption(frame: &Frame, lang: Lang) -> StageCaption {
                 (EventKind::NetworkCut { .. }, 2..) => {
                     describe_cuts(frame, lang).unwrap_or_default()
                 }
-                _ => event_headline(frame, lang, event),
+                _ => dated_event(frame, lang, event),
             };
             StageCaption { text, detail }
         }

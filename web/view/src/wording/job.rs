@@ -19,8 +19,7 @@ pub(super) fn describe_job_event(
     let scenario = session.model();
     let task_name = |task| frame.task_name(task);
     let spec = |job: u16| scenario.batch().as_ref()?.jobs.get(usize::from(job));
-    // Job and stage names are translated like the names of task classes.
-    let name = |job| spec(job).map_or("", |job| class_name(lang, scenario.title(), &job.name));
+    let name = |job| job_name(frame, lang, job);
 
     match event {
         JobEvent::StageBegan { job, stage: 0, tasks } => {
@@ -74,4 +73,12 @@ pub(super) fn describe_job_event(
             &[&name(job), &format_duration(turnaround)],
         ),
     }
+}
+
+/// Returns the name of the job at `index`, which is translated like the name of a task class.
+pub(super) fn job_name(frame: &Frame, lang: Lang, index: u16) -> String {
+    let session = frame.session();
+    let scenario = session.model();
+    let job = scenario.batch().as_ref().and_then(|batch| batch.jobs.get(usize::from(index)));
+    job.map_or("", |job| class_name(lang, scenario.title(), &job.name)).to_owned()
 }

@@ -184,7 +184,7 @@ fn follow_text(reason: FollowReason, no_leader: bool) -> Text {
 }
 
 /// Formats the voters' names. A joint configuration is shown as `old → new`.
-fn format_voters(frame: &Frame, membership: &Membership) -> String {
+pub(super) fn format_voters(frame: &Frame, membership: &Membership) -> String {
     let names =
         |set: ReplicaSet| set.iter().map(|id| frame.replica_name(id)).collect::<Vec<_>>().join(" ");
     match membership.outgoing {

@@ -1,11 +1,11 @@
 //! Status sentences that are derived only from the current view (a snapshot of the simulation).
 //!
-//! An event stays in the picture's caption for a while, during which the state may change. A status
-//! sentence cannot be out of date, so the caption uses it as a fallback.
+//! A status sentence cannot be out of date, so the caption uses it when it has no event to tell.
 
 use super::vocabulary::Vocabulary;
 use super::{describe_violation, fill_text, invariant_text, site_name};
 use crate::frame::Frame;
+use crate::numbers::format_decimal;
 use crate::quorum::{
     can_elect, is_participating, is_single_decree_paxos, reaches_majority, uses_lease_election,
 };
@@ -13,6 +13,36 @@ use crate::text::{Lang, Text};
 use switchyard_api::consensus::Role;
 use switchyard_api::ids::Seq;
 use switchyard_api::view::{ControlView, Health, View};
+
+/// Sums up any run in a sentence whose words seldom change, although its numbers do.
+pub fn overview(frame: &Frame, lang: Lang) -> String {
+    let view = &frame.view;
+    let metrics = &view.metrics;
+    if let Some(service) = metrics.availability() {
+        let percent = format_decimal(service.measured * 100.0, 3);
+        fill_text(lang, Text::StatusAvailability, &[&percent, &service.outages])
+    } else if let Some(clients) = metrics.clients() {
+        fill_text(lang, Text::RequestsCaptionSoFar, &[&clients.answered, &clients.failed])
+    } else if !view.services.is_empty() {
+        let tally = &view.container_tally;
+        fill_text(
+            lang,
+            Text::NarrateContainers,
+            &[&(tally.ready + tally.completed), &tally.desired],
+        )
+    } else if view.control.len() > 1 && view.tally.arrived == 0 {
+        describe_leadership(frame, lang)
+    } else if let Some(detector) = metrics.detector() {
+        fill_text(lang, Text::DetectorCaptionSoFar, &[&detector.false_alarms])
+    } else {
+        let tally = &view.tally;
+        fill_text(
+            lang,
+            Text::NarrateTaskCounts,
+            &[&tally.running, &tally.waiting, &tally.completed],
+        )
+    }
+}
 
 /// Describes the current leader, or the reason why there is none.
 pub fn describe_leadership(frame: &Frame, lang: Lang) -> String {

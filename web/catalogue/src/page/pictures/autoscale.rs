@@ -63,8 +63,8 @@ texts! {
     AutoscaleNodesAndPrice: "Nodes and price", "节点与单价";
     AutoscaleLifetimes: "Containers over time", "容器随时间的变化";
     AutoscaleLifetimesLegend: "pale: starting · hatched: back-off · red mark: failure", "浅色：启动中 · 斜线：退避 · 红线：失败";
-    AutoscaleUp: "The autoscaler scaled {0} up from {1} to {2}; ready: {3}.", "自动伸缩器把 {0} 从 {1} 个副本扩容到 {2}，已就绪 {3} 个。";
-    AutoscaleDown: "The autoscaler scaled {0} down from {1} to {2}; ready: {3}.", "自动伸缩器把 {0} 从 {1} 个副本缩容到 {2}，已就绪 {3} 个。";
+    AutoscaleUp: "the autoscaler scaled {0} up from {1} to {2}.", "自动伸缩器把 {0} 从 {1} 个副本扩容到 {2}。";
+    AutoscaleDown: "the autoscaler scaled {0} down from {1} to {2}.", "自动伸缩器把 {0} 从 {1} 个副本缩容到 {2}。";
     AutoscaleKeepsReplicas: "The autoscaler keeps {0} at {2}; ready: {3}.", "自动伸缩器让 {0} 保持 {2}，已就绪 {3} 个。";
     AutoscaleMeasured: "It measured {0} ({3}) against a target of {1}, which asks for {2}", "测得{3}为 {0}，目标是 {1}，据此需要 {2} 个";
     AutoscaleExtraClause: "; {0}", "；{0}";
@@ -72,11 +72,11 @@ texts! {
     AutoscaleNotYetMeasured: "{0} of {1} containers are ready. The autoscaler first measures at {2}.", "{1} 个容器中有 {0} 个就绪。自动伸缩器将在 {2} 首次测量。";
     AutoscaleFitsNowhere: "{0} of {1} containers are ready: {2} fits on no node.", "{1} 个容器中有 {0} 个就绪：{2} 哪个节点都放不下。";
     AutoscaleOrdered: "Nodes requested: {0}. The next, from pool {1}, joins in {2}.", "已申请 {0} 个节点。下一个来自节点池 {1}，{2} 后加入。";
-    AutoscaleReplacesOne: "Consolidation requests a cheaper node to replace {0} node.", "节点整合：申请一个更便宜的节点，替换现有的 {0} 个。";
-    AutoscaleReplaces: "Consolidation requests a cheaper node to replace {0} nodes.", "节点整合：申请一个更便宜的节点，替换现有的 {0} 个。";
+    AutoscaleReplacesOne: "consolidation requested a cheaper node to replace {0} node.", "节点整合申请了一个更便宜的节点，替换现有的 {0} 个。";
+    AutoscaleReplaces: "consolidation requested a cheaper node to replace {0} nodes.", "节点整合申请了一个更便宜的节点，替换现有的 {0} 个。";
     AutoscaleSpotReclaimed: "The provider reclaims the spot node {0}, so it is drained.", "竞价节点 {0} 即将被云厂商回收，正在排空。";
-    AutoscaleNodeLeft: "{0} has left the cluster, which now costs {1}.", "{0} 已离开集群，集群单价现为 {1}。";
-    AutoscaleNodeJoined: "{0} has joined the cluster, which now costs {1}.", "{0} 已加入集群，集群单价现为 {1}。";
+    AutoscaleNodeLeft: "{0} left the cluster, which then cost {1}.", "{0} 离开了集群，集群单价变为 {1}。";
+    AutoscaleNodeJoined: "{0} joined the cluster, which then cost {1}.", "{0} 加入了集群，集群单价变为 {1}。";
     AutoscaleCrashLoop: "{0} has failed, and its node starts it again in {1}.", "{0} 已失败，节点将在 {1} 后重启它。";
     AutoscaleBackOffWhy: "Restarts so far: {0}. The back-off doubles with each failure in a row, up to {1}.", "已重启 {0} 次。每连续失败一次，退避时间翻倍，最长 {1}。";
     AutoscaleHealthChecksFailed: "{0} does not answer. Health checks failed in a row: {1}.", "{0} 没有响应，健康检查已连续失败 {1} 次。";

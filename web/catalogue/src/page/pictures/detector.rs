@@ -29,8 +29,8 @@ texts! {
     DetectorCaptionSilent: "{0} was last heard {1} ago; a silence of {2} means dead.", "上次听到 {0} 是在 {1} 前；沉默达到 {2} 即判定宕机。";
     DetectorCaptionSwim: "Of {0} other members, {1} suspect {2} and {3} declare it dead.", "其余 {0} 个成员中，{1} 个怀疑 {2}，{3} 个已判定它宕机。";
     DetectorCaptionGossip: "The highest known heartbeat counter of {0} is {1}; {2} of {3} other members declare it dead.", "{0} 已知的最大心跳计数是 {1}；其余 {3} 个成员中有 {2} 个已判定它宕机。";
-    DetectorCaptionFalse: "False alarm: {0} was declared dead after {1} of silence, but it was running.", "误报：{0} 沉默 {1} 后被判定宕机，其实它一直在运行。";
-    DetectorCaptionDead: "The monitor declared {0} dead {1} after it failed.", "{0} 故障 {1} 后，监控方判定它宕机。";
+    DetectorCaptionFalse: "{0} was declared dead after {1} of silence, but it was running: a false alarm.", "{0} 沉默 {1} 后被判定宕机，其实它一直在运行：这是误报。";
+    DetectorCaptionDead: "the monitor declared {0} dead, {1} after it failed.", "监控方判定 {0} 宕机，距它故障已有 {1}。";
     DetectorCaptionUndetected: "{0} has been {1} for {2}, and the monitor has not declared it dead yet.", "{0} 已{1} {2}，监控方还没有作出判定。";
     DetectorCaptionSoFar: "False alarms so far: {0}.", "到目前为止误报 {0} 次。";
     DetectorResultNone: "Failures detected: {2}. False alarms: {1}.", "发现故障 {2} 次，误报 {1} 次。";
@@ -71,7 +71,7 @@ texts! {
     DetectorCaptionTakeover: "The service is down while the spare {0} takes over.", "备机 {0} 正在接管，服务暂时中断。";
     DetectorCaptionCommon: "The service is down: a common cause has taken out {0} of its units.", "服务中断：共因故障使 {0} 台机器同时宕机。";
     DetectorCaptionSurvives: "A common cause has taken out {0} of the units, and the service stays up: {1} serving, {2} needed.", "共因故障使 {0} 台机器同时宕机，服务仍然正常：{1} 台在服务，需要 {2} 台。";
-    DetectorCaptionAgo: "{0} ago: {1}.", "{0} 前：{1}。";
+    DetectorCaptionAgo: "{0} ago, {1}", "{0} 前，{1}";
     DetectorServiceResult: "The service was available {0} % of the time. Outages: {1}.", "服务可用率为 {0}%，共中断 {1} 次。";
     DetectorServiceCosts: "The formula expects {0} %. Mean time to recover: {1}. Most writes lost: {2}.", "公式值为 {0}%；平均恢复时间 {1}，最多丢失 {2} 的写入。";
 }

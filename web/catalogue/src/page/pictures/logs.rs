@@ -34,7 +34,6 @@ texts! {
     LogsCaptionViolated: "Safety violated: {0}.", "安全性被违反：{0}。";
     LogsCaptionLost: "{0} won term {1} without the committed entries {2}", "{0} 赢得任期 {1}，却缺少已提交的条目 {2}";
     LogsProperty: "The violated property is {0}.", "被违反的性质是{0}。";
-    LogsCaptionCommitDeferred: "{0} does not commit entry {1}: a majority has it, but it is of term {2}, not of its own term {3}.", "{0} 不提交条目 {1}：多数节点虽已存有它，但它属于任期 {2}，而非当前任期 {3}。";
     LogsCaptionCommitted: "{0} leads, and has committed its log up to index {1}.", "{0} 是领导者，日志已提交到索引 {1}。";
     LogsCaptionLeaderless: "No node leads, so nothing is committed after index {0}.", "没有领导者，索引 {0} 之后的条目无法提交。";
     LogsCaptionStart: "No node leads yet, and no entry is known to be committed.", "还没有领导者，也没有已知已提交的条目。";

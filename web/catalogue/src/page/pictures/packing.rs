@@ -62,13 +62,15 @@ texts! {
     PackingProcessorCountOne: "1 processor", "1 个处理器";
     PackingCpuAndMemory: "{0} and {1} of memory", "{0}和 {1} 内存";
     PackingState: "{0} of {1} processors are free. Tasks waiting: {2}.", "{1} 个处理器中有 {0} 个空闲，{2} 个任务在等待。";
-    PackingPlaced: "{0} was placed on {1}, which has {2} of {3} processors free.", "{0} 放到了 {1} 上，该节点的 {3} 个处理器还剩 {2} 个。";
+    PackingPlaced: "{0} was placed on {1}, which left {2} of its {3} processors free.", "{0} 放到了 {1} 上，该节点的 {3} 个处理器还剩 {2} 个。";
+    PackingFinished: "{0} finished on {1}, which left {2} of its {3} processors free.", "{0} 在 {1} 上完成，该节点的 {3} 个处理器有 {2} 个空闲。";
+    PackingStopped: "{0} stopped running on {1}, which left {2} of its {3} processors free.", "{0} 在 {1} 上暂停运行，该节点的 {3} 个处理器有 {2} 个空闲。";
     PackingIdle: "No task runs on the {0} processors.", "{0} 个处理器上没有任务在运行。";
     PackingSharesNow: "Shares of the cluster: {0}.", "占集群的份额：{0}。";
     PackingDominantNow: "Dominant shares: {0}.", "主导资源份额：{0}。";
     PackingBorrows: "{0} holds {1} % of the cluster and is guaranteed {2} %: it borrows the rest.", "{0} 占用集群的 {1}%，保底是 {2}%，多出的部分是借用的。";
     PackingStarves: "{0} has tasks waiting, and holds {1} % of the cluster where {2} % are guaranteed.", "{0} 有任务在等待，只占集群的 {1}%，而保底是 {2}%。";
-    PackingPreemptedForTenant: "{0} was preempted on {1}, so that another tenant gets its share.", "{1} 上的 {0} 被抢占，把份额让给另一个租户。";
+    PackingPreemptedForTenant: "{0} was preempted on {1}, so that another tenant got its share.", "{1} 上的 {0} 被抢占，把份额让给了另一个租户。";
     PackingNode: "{0}: {1} of {2} processors are free.", "{0}：{2} 个处理器中有 {1} 个空闲。";
     PackingRow: "{0}, {1}: {2}.", "{0}，{1}：{2}。";
     // Labels and choices of the knob, the control for the scenario's adjustable parameter.

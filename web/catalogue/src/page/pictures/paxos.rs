@@ -39,12 +39,12 @@ texts! {
     PaxosBallotRow: "Ballot {0} of {1}: {2}.", "{1} 的提案 {0}：{2}。";
     PaxosAcceptorState: "Acceptor {0}: promised {1}, accepted {2}.", "接受者 {0}：已承诺 {1}，已接受 {2}。";
     PaxosCaptionIdle: "No node has started a ballot yet.", "还没有节点发起提案。";
-    PaxosCaptionPrepared: "{0} starts ballot {1} and asks the acceptors for promises.", "{0} 发起提案 {1}，请求各接受者作出承诺。";
-    PaxosCaptionProposed: "{0} has a majority of promises in ballot {1} and proposes {2}.", "{0} 的提案 {1} 得到多数承诺，于是提议 {2}。";
-    PaxosCaptionAdopted: "{0} must propose {2} in ballot {1}: an acceptor had accepted it in ballot {3}.", "{0} 在提案 {1} 中只能提议 {2}：有接受者在提案 {3} 中接受过它。";
-    PaxosCaptionRefused: "{0} rejects ballot {1}, because it has promised ballot {2}.", "{0} 拒绝提案 {1}，因为它已承诺提案 {2}。";
-    PaxosCaptionChosen: "{0} is chosen: {1} accepted it in ballot {2}.", "{0} 已选定：{1} 在提案 {2} 中接受了它。";
-    PaxosCaptionLearned: "{0} learns that {1} is chosen.", "{0} 得知 {1} 已选定。";
+    PaxosCaptionPrepared: "{0} started ballot {1} and asked the acceptors for promises.", "{0} 发起了提案 {1}，请求各接受者作出承诺。";
+    PaxosCaptionProposed: "{0} had a majority of promises in ballot {1} and proposed {2}.", "{0} 的提案 {1} 得到多数承诺，于是提议 {2}。";
+    PaxosCaptionAdopted: "{0} had to propose {2} in ballot {1}: an acceptor had accepted it in ballot {3}.", "{0} 在提案 {1} 中只能提议 {2}：有接受者在提案 {3} 中接受过它。";
+    PaxosCaptionRefused: "{0} rejected ballot {1}, because it had promised ballot {2}.", "{0} 拒绝了提案 {1}，因为它已承诺提案 {2}。";
+    PaxosCaptionChosen: "{0} was chosen: {1} had accepted it in ballot {2}.", "{0} 被选定：{1} 在提案 {2} 中接受了它。";
+    PaxosCaptionLearned: "{0} learned that {1} was chosen.", "{0} 得知 {1} 已选定。";
     PaxosCaptionHolder: "The latest lock went to {0}. Entries chosen: {1}.", "最近一次锁归 {0}。已选定 {1} 个条目。";
     PaxosCaptionTwoChosen: "Safety violated: {0} was chosen in ballot {1}, and {2} in ballot {3}.", "安全性被违反：提案 {1} 选定了 {0}，提案 {3} 又选定了 {2}。";
     PaxosCaptionViolation: "Safety violated at {0}: what it holds contradicts an earlier choice or promise.", "{0} 违反了安全性：它的状态与此前的选定结果或承诺矛盾。";

@@ -82,10 +82,12 @@ texts! {
     QueueArrives: "{0} arrived with {1} of work.", "{0} 到达，需要运行 {1}。";
     QueueStarts: "{0} got the CPU after waiting {1}.", "{0} 等待 {1} 后得到 CPU。";
     QueuePreempts: "{0} preempted {1}, which had {2} left.", "{0} 抢占了 {1}，后者还剩 {2}。";
+    QueuePreempted: "{0} was preempted, with {1} of work left.", "{0} 被抢占，还剩 {1}。";
+    QueueRejected: "{0} was rejected.", "{0} 被拒绝。";
     QueueSliceOver: "{0} used its whole time slice, with {1} of work left.", "{0} 用完了时间片，还剩 {1}。";
-    QueueDemoted: "{0} used its whole time slice and is now on level {1}.", "{0} 用完了时间片，现在位于第 {1} 级。";
+    QueueDemoted: "{0} used its whole time slice, which left it on level {1}.", "{0} 用完了时间片，随后位于第 {1} 级。";
     QueueBlocks: "{0} left the CPU for {1} of I/O.", "{0} 让出 CPU，进行 {1} 的 I/O。";
-    QueueBoost: "A priority boost lifted every task to level 1.", "优先级提升：所有任务回到第 1 级。";
+    QueueBoost: "a priority boost lifted every task to level 1.", "优先级提升，所有任务回到第 1 级。";
     QueueEnds: "{0} finished {1} after it arrived; it waited {2}.", "{0} 完成，周转时间 {1}，其中等待 {2}。";
     QueueEndsLate: "{0} missed its deadline by {1}.", "{0} 比截止时间晚 {1} 完成。";
     QueueEndsEstimated: "{0} took {1}; the estimate was {2}.", "{0} 实际运行了 {1}，估计值是 {2}。";

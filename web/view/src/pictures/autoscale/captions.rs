@@ -8,8 +8,9 @@ use crate::numbers::{format_seconds, format_trimmed};
 use crate::pictures::balance::captions::with_rejections;
 use crate::text::{Lang, Text};
 use crate::wording::caption::StageCaption;
+use crate::wording::format_replicas;
+use crate::wording::past::{dated, past_sentence};
 use crate::wording::unfinished_work::unfinished_sentence;
-use crate::wording::{event_headline, format_replicas};
 use switchyard_api::trace::{Event, EventKind, ResilienceEvent, RetirementReason, ScalingEvent};
 use switchyard_api::view::{ContainerStatus, ContainerView, ServiceView};
 use switchyard_diagram::svg::Font;
@@ -216,7 +217,7 @@ fn node_event_caption(model: &AutoscaleModel) -> Option<StageCaption> {
                     ));
                 }
                 let is_notable = matches!(adjustment, ScalingEvent::NodeRetiring { .. });
-                return is_notable.then(|| event_headline(frame, model.lang, event));
+                return is_notable.then(|| past_sentence(frame, model.lang, event));
             }
             _ => return None,
         };
@@ -234,7 +235,9 @@ fn node_event_caption(model: &AutoscaleModel) -> Option<StageCaption> {
 
     let summary = match notice {
         Some(notice) => notice,
-        None if model.elastic.is_some() => recent().find_map(describe_event)?,
+        None if model.elastic.is_some() => {
+            recent().find_map(|event| Some(dated(model.lang, event.at, &describe_event(event)?)))?
+        }
         None => return None,
     };
     Some(StageCaption {
@@ -343,9 +346,9 @@ fn scaling_caption(model: &AutoscaleModel) -> Option<StageCaption> {
         detail += &fill_text(model, Text::AutoscaleWarmNote, &[&warming]);
     }
 
-    let to = format_replicas(lang, to.into());
-    Some(StageCaption {
-        text: fill_text(model, text, &[&shorten(&service.name), &from, &to, &service.ready]),
-        detail,
-    })
+    let replicas = format_replicas(lang, to.into());
+    let summary =
+        fill_text(model, text, &[&shorten(&service.name), &from, &replicas, &service.ready]);
+    let text = if from == to { summary } else { dated(lang, decision.at(), &summary) };
+    Some(StageCaption { text, detail })
 }

@@ -9,7 +9,7 @@ use crate::pictures::names::truncate_name;
 use crate::pictures::recent_events;
 use crate::text::{Lang, Text};
 use crate::wording::caption::StageCaption;
-use crate::wording::sentence;
+use crate::wording::past::{dated, past_sentence};
 use crate::wording::unfinished_work::unfinished_sentence;
 use switchyard_api::clock::{Duration, Time};
 use switchyard_api::detect::MemberView;
@@ -164,8 +164,9 @@ fn detector_caption(
             truncate_name(&frame.node_name(false_alarm.node)),
             format_duration(false_alarm.silence),
         ];
+        let sentence = lang.translate_with(Text::DetectorCaptionFalse, &[&values[0], &values[1]]);
         return StageCaption {
-            text: lang.translate_with(Text::DetectorCaptionFalse, &[&values[0], &values[1]]),
+            text: dated(lang, false_alarm.from, &sentence),
             detail: false_alarms_text,
         };
     }
@@ -173,12 +174,13 @@ fn detector_caption(
     let verdict = model
         .focused_verdict()
         .filter(|verdict| verdict.to.is_none())
-        .and_then(|verdict| Some(verdict.from.since(verdict.failed_at?)));
+        .and_then(|verdict| Some((verdict.from, verdict.from.since(verdict.failed_at?))));
     match (fault, verdict) {
-        (Some(_), Some(after)) => StageCaption {
-            text: lang.translate_with(Text::DetectorCaptionDead, &[&name, &format_duration(after)]),
-            detail: beliefs,
-        },
+        (Some(_), Some((at, after))) => {
+            let sentence =
+                lang.translate_with(Text::DetectorCaptionDead, &[&name, &format_duration(after)]);
+            StageCaption { text: dated(lang, at, &sentence), detail: beliefs }
+        }
         (Some(fault), None) if !model.focused_worker.suspected => {
             let summary = lang.translate_with(
                 Text::DetectorCaptionUndetected,
@@ -253,7 +255,7 @@ fn service_caption(frame: &Frame, lang: Lang, metrics: &AvailabilityMetrics) -> 
         } else {
             lang.translate_with(Text::DetectorDays, &[&(ago.0 / DAY).to_string()])
         };
-        lang.translate_with(Text::DetectorCaptionAgo, &[&ago, &sentence(frame, lang, &event)])
+        lang.translate_with(Text::DetectorCaptionAgo, &[&ago, &past_sentence(frame, lang, &event)])
     });
     StageCaption { text: summary, detail: detail.unwrap_or_default() }
 }

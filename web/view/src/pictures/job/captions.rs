@@ -6,12 +6,12 @@ use crate::frame::Frame;
 use crate::numbers::{format_percent, format_trimmed};
 use crate::pictures::balance::workers::unavailable_reason;
 use crate::pictures::gantt_helpers::{
-    duration_label, latest_ranked_event, result_caption, run_time_and_node, seconds_label,
+    dated, duration_label, latest_ranked_event, result_caption, run_time_and_node, seconds_label,
 };
 use crate::pictures::names::truncate_name;
 use crate::text::{Lang, Text};
 use crate::wording::caption::StageCaption;
-use crate::wording::event_headline;
+use crate::wording::past::past_sentence;
 use switchyard_api::ids::TaskId;
 use switchyard_api::trace::{Event, EventKind, JobEvent, ResilienceEvent};
 
@@ -37,7 +37,7 @@ pub fn caption(frame: &Frame, lang: Lang) -> StageCaption {
     let [idle, processors] = model.idle_counts();
     let summary = match (model.stragglers.first(), latest_ranked_event(frame, caption_priority)) {
         (Some(straggler), _) => describe_straggler(&model, straggler),
-        (None, Some(event)) => describe_event(&model, &event),
+        (None, Some(event)) => dated(lang, event.at, &describe_event(&model, &event)),
         (None, None) => lang.translate(Text::JobNoTasksYet).to_owned(),
     };
     StageCaption {
@@ -135,7 +135,7 @@ fn describe_event(model: &JobModel, event: &Event) -> String {
         EventKind::TaskArrived { task, work, .. } => {
             lang.translate_with(Text::QueueArrives, &[&name(task), &duration_label(work)])
         }
-        _ => event_headline(frame, lang, event),
+        _ => past_sentence(frame, lang, event),
     }
 }
 

@@ -5,13 +5,14 @@ use crate::pictures::cluster::log_status::{log_status_note, range_label};
 use crate::pictures::cluster::run_logs::{Logs, RECENT_EVENTS_MAX, Row};
 use crate::text::{Lang, Text};
 use crate::wording::caption::StageCaption;
+use crate::wording::past::dated_event;
 use crate::wording::unfinished_work::unfinished_sentence;
 use crate::wording::vocabulary::Vocabulary;
-use crate::wording::{describe_disk_faults, describe_violation, event_headline, invariant_text};
+use crate::wording::{describe_disk_faults, describe_violation, invariant_text};
 use switchyard_api::clock::Duration;
 use switchyard_api::consensus::raft::Why;
 use switchyard_api::consensus::{DecisionKind, Index, Role};
-use switchyard_api::trace::{Event, EventKind, Site};
+use switchyard_api::trace::{Event, EventKind};
 use switchyard_api::view::Health;
 use switchyard_diagram::svg::Colour;
 
@@ -146,19 +147,7 @@ fn event_caption(frame: &Frame, lang: Lang) -> Option<String> {
         None if is_quiet => past().next()?,
         None => return None,
     };
-
-    if let (EventKind::Consensus { note: raft_decision }, Site::Control(id)) =
-        (&event.kind, event.site)
-        && let Why::CommitHeldBack { quorum_index, entry_term, term } = **raft_decision
-    {
-        let [index, old, current] =
-            [quorum_index.0, entry_term.0, term.0].map(|number| number.to_string());
-        return Some(lang.translate_with(
-            Text::LogsCaptionCommitDeferred,
-            &[&frame.replica_name(id), &index, &old, &current],
-        ));
-    }
-    Some(event_headline(frame, lang, event))
+    Some(dated_event(frame, lang, event))
 }
 
 /// Describes a crash that has just happened.
@@ -168,7 +157,7 @@ fn recent_crash(frame: &Frame, lang: Lang) -> Option<String> {
     let past = trace.until(view.next).rev().take(RECENT_EVENTS_MAX);
     let mut recent = past.take_while(|event| view.now.since(event.at) <= CRASH_NEWS_AGE);
     let crash = recent.find(|event| matches!(event.kind, EventKind::ReplicaCrashed { .. }))?;
-    Some(event_headline(frame, lang, crash))
+    Some(dated_event(frame, lang, crash))
 }
 
 /// Returns the importance of `event` for the caption: 0 if it does not concern logs, 1 if a

@@ -81,7 +81,7 @@ fn damage_and_conflicts_are_drawn_until_they_are_repaired() {
     assert!(shows(&corrupt, "corrupt"));
     let repaired = frame_at("corrupt-disk", 8_200);
     assert!(!shows(&repaired, "corrupt"));
-    assert_eq!(caption_text(&repaired), "n2 repairs entry 51 with the copy of n1.");
+    assert_eq!(caption_text(&repaired), "At 8.07 s, n2 repaired entry 51 with the copy of n1.");
 
     let conflict = "From index 4 on it conflicts with the leader's log.";
     assert!(shows(&frame_at("log-repair", 35), conflict));
@@ -102,8 +102,8 @@ fn a_phone_shows_old_damage_and_the_whole_of_short_logs() {
 #[test]
 fn figure_8_narrates_the_held_commit_and_the_crash() {
     let caption = (PICTURE.caption)(&frame_at("figure-8", 75), Lang::En);
-    assert!(caption.text.starts_with("n1 does not commit entry 2"));
-    assert_eq!(caption.detail, "n1 crashes; what is on its disk is kept.");
+    assert!(caption.text.starts_with("At 70 ms, n1 did not commit entry 2"));
+    assert_eq!(caption.detail, "At 72 ms, n1 crashed, and kept what was on its disk.");
 }
 
 #[test]
@@ -113,7 +113,7 @@ fn the_knob_changes_what_happens() {
         ("lying-disk", 0, 20_000, "The log is committed"),
         ("corrupt-disk", 2, 7_000, "Safety violated"),
         ("figure-8", 1, 200, "Safety violated"),
-        ("snapshot", 18, 9_100, "n3 has restarted"),
+        ("snapshot", 18, 9_100, "At 9 s, n3 restarted"),
     ] {
         let config = builtin::config(key).unwrap();
         let changed = (PICTURE.knob)(&Model::new(&config), Lang::En).unwrap().choices[choice]

@@ -5,11 +5,13 @@ use super::bars;
 use super::model::{CPU, EPSILON, MEMORY, Model, Topic, format_processors};
 use crate::frame::Frame;
 use crate::numbers::{format_duration, format_percent, format_seconds, format_trimmed};
+use crate::pictures::gantt_helpers::{dated, latest_ranked_event};
 use crate::pictures::names::truncate_name;
 use crate::text::{Lang, Text};
 use crate::wording::caption::StageCaption;
-use crate::wording::event_headline;
 use crate::wording::metrics::format_measured;
+use crate::wording::past::past_sentence;
+use crate::wording::task_summary;
 use crate::wording::unfinished_work::unfinished_sentence;
 use switchyard_api::clock::{MICROS_PER_SECOND, Time};
 use switchyard_api::order::Sort as _;
@@ -39,7 +41,7 @@ pub fn caption(frame: &Frame, lang: Lang) -> StageCaption {
                 .or_else(|| describe_shares(&model))
                 .or_else(|| describe_blocked_task(&model));
             StageCaption {
-                text: sentence.unwrap_or_else(|| describe_placement(&model)),
+                text: sentence.unwrap_or_else(|| describe_latest_event(&model)),
                 detail: state_summary(&model),
             }
         })
@@ -249,7 +251,7 @@ fn preemption_caption(model: &Model) -> Option<StageCaption> {
         EventKind::Resilience(incident)
             if matches!(**incident, ResilienceEvent::Batch(JobEvent::ShareReclaimed { .. })) =>
         {
-            Some(event_headline(frame, lang, event))
+            Some(past_sentence(frame, lang, event))
         }
         EventKind::TaskPreempted { task, node, .. } if model.topic == Topic::Tenants => {
             Some(lang.translate_with(
@@ -263,7 +265,7 @@ fn preemption_caption(model: &Model) -> Option<StageCaption> {
     let recent = trace.until(next_event_seq).rev().take(RECENT_EVENTS_MAX);
     let sentence = recent
         .take_while(|event| frame.view.now.since(event.at).0 <= PREEMPTION_AGE_MAX_MICROS)
-        .find_map(describe_event)?;
+        .find_map(|event| Some(dated(lang, event.at, &describe_event(event)?)))?;
     Some(StageCaption {
         text: sentence,
         detail: lang
@@ -366,18 +368,48 @@ fn describe_blocked_task(model: &Model) -> Option<String> {
     ))
 }
 
-fn describe_placement(model: &Model) -> String {
-    let Some((node, task)) = model.running_tasks().max_by_key(|(_, task)| (task.since, task.id))
-    else {
-        return model
-            .lang
-            .translate_with(Text::PackingIdle, &[&format_trimmed(model.total_capacity(CPU), 1)]);
+/// Tells of the task that has last taken or freed capacity, or of a later fault.
+fn describe_latest_event(model: &Model) -> String {
+    let frame = model.frame;
+    let lang = model.lang;
+    let is_idle = model.running_tasks().next().is_none();
+    let event = if is_idle { None } else { latest_ranked_event(frame, caption_priority) };
+    let Some(event) = event else {
+        let total = format_trimmed(model.total_capacity(CPU), 1);
+        return if is_idle {
+            lang.translate_with(Text::PackingIdle, &[&total])
+        } else {
+            task_summary(frame, lang)
+        };
     };
+
+    let (text, task, node) = match event.kind {
+        EventKind::TaskStarted { task, node, .. } => (Text::PackingPlaced, task, node),
+        EventKind::TaskFinished { task, node, .. } => (Text::PackingFinished, task, node),
+        EventKind::TaskPreempted { task, node, .. } | EventKind::TaskBlocked { task, node, .. } => {
+            (Text::PackingStopped, task, node)
+        }
+        _ => return dated(lang, event.at, &past_sentence(frame, lang, &event)),
+    };
+    // No later event has changed the node, so it is as this one left it.
+    let [free, capacity] =
+        frame.worker(node).map_or([0.0; 2], |node| [model.free(node)[CPU], node.capacity[CPU]]);
     let values = [
-        truncate_name(&model.translate_name(&task.name)),
-        truncate_name(&node.name),
-        format_trimmed(model.free(node)[CPU], 1),
-        format_trimmed(node.capacity[CPU], 1),
+        truncate_name(&model.translate_name(&frame.task_name(task))),
+        truncate_name(&frame.node_name(node)),
+        format_trimmed(free, 1),
+        format_trimmed(capacity, 1),
     ];
-    model.lang.translate_with(Text::PackingPlaced, &values.each_ref().map(String::as_str))
+    dated(lang, event.at, &lang.translate_with(text, &values.each_ref().map(String::as_str)))
+}
+
+/// Returns the priority of an event for the caption. Higher wins, and 0 is never shown.
+fn caption_priority(kind: &EventKind) -> u8 {
+    match kind {
+        EventKind::TaskStarted { .. } => 2,
+        EventKind::TaskFinished { .. }
+        | EventKind::TaskPreempted { .. }
+        | EventKind::TaskBlocked { .. } => 1,
+        _ => 0,
+    }
 }

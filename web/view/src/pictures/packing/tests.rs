@@ -246,3 +246,13 @@ fn the_result_has_one_count_of_tasks_after_a_warm_up() {
     let detail = (PICTURE.caption)(&frame_at(scenario, 100.0), Lang::En).detail;
     assert!(detail.starts_with("Mean waits:"), "{detail}");
 }
+
+#[test]
+fn the_caption_tells_of_the_latest_event_with_its_time() {
+    let mut player = test_support::player("dispatcher");
+    player.seek(Time(7_200_000));
+    assert_eq!(
+        (PICTURE.caption)(&player.frame(), Lang::En).text,
+        "At 5 s, task 2 finished on node2, which left 100 of its 100 processors free."
+    );
+}

@@ -9,8 +9,9 @@ use crate::numbers::format_duration;
 use crate::pictures::{Canvas, Parts};
 use crate::text::{Lang, Text};
 use crate::wording::caption::StageCaption;
+use crate::wording::past::{dated, past_sentence};
 use crate::wording::unfinished_work::unfinished_sentence;
-use crate::wording::{event_headline, vocabulary};
+use crate::wording::vocabulary;
 use switchyard_api::clock::Time;
 use switchyard_api::consensus::paxos::inspect::lock_value_name;
 use switchyard_api::consensus::{Ballot, Datum};
@@ -127,7 +128,7 @@ fn event_caption(frame: &Frame, lang: Lang, decree: &DecreeHistory) -> Option<St
         )
     };
 
-    Some(match decree.last_event? {
+    let sentence = match decree.last_event? {
         LastEvent::Prepared(index) => {
             let (_, proposer, ballot, _) = attempt_details(index);
             lang.translate_with(Text::PaxosCaptionPrepared, &[&proposer, &ballot])
@@ -168,8 +169,9 @@ fn event_caption(frame: &Frame, lang: Lang, decree: &DecreeHistory) -> Option<St
                 &[&frame.replica_name(node), &value_label(lang, chosen.value)],
             )
         }
-        LastEvent::Fault(seq) => event_headline(frame, lang, frame.trace().get(seq)?),
-    })
+        LastEvent::Fault(seq) => past_sentence(frame, lang, frame.trace().get(seq)?),
+    };
+    Some(dated(lang, decree.last_event_at, &sentence))
 }
 
 /// Returns the holder of the latest lock (a node's claim to leadership) that any node knows of, and

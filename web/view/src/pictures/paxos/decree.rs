@@ -75,7 +75,7 @@ pub struct BallotEvent {
 }
 
 /// The most recent notable event. Each `usize` is an index into [`DecreeHistory::attempts`].
-#[derive(Clone, Copy)]
+#[derive(Clone, Copy, PartialEq)]
 pub enum LastEvent {
     Prepared(usize),
     Proposed(usize),
@@ -93,6 +93,7 @@ pub struct DecreeHistory {
     /// The ballots in the order in which they were started.
     pub attempts: Vec<BallotAttempt>,
     pub last_event: Option<LastEvent>,
+    pub last_event_at: Time,
     pub majority: usize,
     /// Whether earlier ballots of the latest decree may lie outside [`EVENT_WINDOW`].
     pub is_truncated: bool,
@@ -127,7 +128,11 @@ impl DecreeHistory {
         let mut decree = Self { majority: frame.view.control.len() / 2 + 1, ..Self::default() };
         let mut lock_index = None;
         for event in trace.since(Seq(next_seq.0 - count as u64)).take(count) {
+            let previous = decree.last_event;
             decree.apply_event(event, lock_index.take());
+            if decree.last_event != previous {
+                decree.last_event_at = event.at;
+            }
             if let Some(Why::WantsLock { decree, .. }) = paxos_reason(event) {
                 lock_index = Some(decree);
             }

@@ -96,10 +96,13 @@ fn a_value_is_chosen_before_anybody_knows_and_binds_the_next_proposer() {
     let mut player = test_support::player("paxos-lock");
     for (millis, caption) in [
         (1_000, "X was chosen in ballot 1.1, after 40 ms. Ballots started: 2."),
-        (56, "n3 must propose X in ballot 2.3: an acceptor had accepted it in ballot 1.1."),
-        (51, "n1 learns that X is chosen."),
-        (41, "X is chosen: n1 and n2 accepted it in ballot 1.1."),
-        (31, "n1 has a majority of promises in ballot 1.1 and proposes X."),
+        (
+            56,
+            "At 55 ms, n3 had to propose X in ballot 2.3: an acceptor had accepted it in ballot 1.1.",
+        ),
+        (51, "At 50 ms, n1 learned that X was chosen."),
+        (41, "At 40 ms, X was chosen: n1 and n2 had accepted it in ballot 1.1."),
+        (31, "At 30 ms, n1 had a majority of promises in ballot 1.1 and proposed X."),
         (1, "No node has started a ballot yet."),
     ] {
         assert_eq!(

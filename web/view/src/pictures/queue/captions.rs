@@ -4,12 +4,13 @@ use super::metrics::{metric_rows, run_metric};
 use super::model::{DRAWN_NODE, KeyedTask, Model};
 use crate::frame::Frame;
 use crate::pictures::gantt_helpers::{
-    duration_label, latest_ranked_event, result_caption, run_time_and_node,
+    dated, duration_label, latest_ranked_event, result_caption, run_time_and_node,
 };
 use crate::pictures::names::truncate_name;
 use crate::text::{Lang, Text};
 use crate::wording::caption::StageCaption;
-use crate::wording::{event_headline, fill_text};
+use crate::wording::fill_text;
+use crate::wording::past::past_sentence;
 use switchyard_api::clock::Time;
 use switchyard_api::ids::TaskId;
 use switchyard_api::policy::ScoreUnit;
@@ -40,7 +41,7 @@ pub fn caption(frame: &Frame, lang: Lang) -> StageCaption {
 
     let sentence = latest_ranked_event(frame, caption_priority).map_or_else(
         || lang.translate(Text::QueueNoTaskYet).to_owned(),
-        |event| describe_event(&model, &event),
+        |event| dated(lang, event.at, &describe_event(&model, &event)),
     );
     let is_paused = frame.worker(DRAWN_NODE).is_some_and(|it| it.health == Health::Paused);
     let running: &[KeyedTask] = if is_paused { &[] } else { &model.running };
@@ -173,7 +174,13 @@ fn describe_event(model: &Model, event: &Event) -> String {
         EventKind::TaskArrived { task, work, .. } => {
             lang.translate_with(Text::QueueArrives, &[&name(task), &duration_label(work)])
         }
-        _ => event_headline(frame, lang, event),
+        EventKind::TaskRejected { task, .. } => {
+            lang.translate_with(Text::QueueRejected, &[&name(task)])
+        }
+        EventKind::TaskPreempted { task, remaining, .. } => {
+            lang.translate_with(Text::QueuePreempted, &[&name(task), &duration_label(remaining)])
+        }
+        _ => past_sentence(frame, lang, event),
     }
 }
 

@@ -103,7 +103,10 @@ fn levels_and_waits_are_those_of_the_textbook() {
     let waits: Vec<_> = (0..5).flat_map(|row| drawn.texts_of(&format!("row-{row}"))).collect();
     assert_eq!(waits, ["1 s", "6.5 s", "4.5 s", "4 s", "2.5 s"]);
     assert_eq!(drawn.texts_of("figure")[1], "3.7 s");
-    assert_eq!(caption_text(&frame), "C used its whole time slice and is now on level 3.");
+    assert_eq!(
+        caption_text(&frame),
+        "At 11 s, C used its whole time slice, which left it on level 3."
+    );
 }
 
 #[test]
@@ -159,11 +162,11 @@ fn listed_io_bursts_are_detected_before_they_start() {
 fn captions_describe_the_last_event_and_the_result() {
     assert_eq!(
         caption_text(&frame_at("shortest-remaining-time", 1.5)),
-        "P2 preempted P1, which had 7 s left."
+        "At 1 s, P2 preempted P1, which had 7 s left."
     );
     assert_eq!(
         caption_text(&frame_at("wrong-estimates", 21.0)),
-        "optimist took 20 s; the estimate was 2 s."
+        "At 20 s, optimist took 20 s; the estimate was 2 s."
     );
     assert_eq!(
         caption_text(&frame_at("convoy-fcfs", 40.0)),
@@ -265,7 +268,7 @@ fn a_task_on_a_fast_node_takes_less_time_than_its_work() {
     let scenario = one_node("speed: 2", tasks, "policies: {queue: sjf, predict: estimate}");
     assert_eq!(
         caption_text(&frame_at(&scenario, 6.0)),
-        "A took 5 s for 10 s of work; the estimate was 6 s of work."
+        "At 5 s, A took 5 s for 10 s of work; the estimate was 6 s of work."
     );
 }
 

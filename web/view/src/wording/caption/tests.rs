@@ -35,7 +35,7 @@ fn refused_vote_is_reported_with_its_reason() {
 fn the_crash_of_a_worker_does_not_hide_a_fresh_result() {
     let script = "script: [{at: 10ms, timeout: n1}, {at: 1s, crash: w1}, {at: 8s, crash: w2}]";
     assert_eq!(caption_at(script, 1_100).text, "n1 leads: n2 voted for it.");
-    assert!(caption_at(script, 8_100).text.starts_with("w2 crashes"));
+    assert!(caption_at(script, 8_100).text.contains("w2 crashed"));
 }
 
 #[test]
