@@ -39,6 +39,8 @@ mod contrast;
 mod results;
 #[cfg(test)]
 mod history_tests;
+#[cfg(test)]
+mod caption_tests;
 
 pub use canvas::{Canvas, ClickAction, Interaction};
 pub use cluster::geometry::{
