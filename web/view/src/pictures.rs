@@ -33,6 +33,7 @@ pub(crate) mod logs;
 pub(crate) mod system;
 
 mod pacing;
+mod measures;
 mod outcome;
 mod comparison;
 mod contrast;
@@ -94,7 +95,8 @@ pub struct Picture {
     pub describe: fn(&Frame, Lang) -> Vec<String>,
     /// Returns the control for the scenario's most important setting.
     pub knob: fn(&Model, Lang) -> Option<Knob>,
-    /// Selects the metrics by which two finished runs are compared, the most relevant first.
+    /// Selects the metrics by which two finished runs are compared, the most relevant first. A
+    /// scenario may name its own choice among them in `measures.rs`.
     outcome_metrics: fn(&MetricReader) -> Vec<Option<Metric>>,
 }
 

@@ -2,19 +2,31 @@
 //! with an earlier run.
 
 use super::Picture;
+use super::measures::named_measures;
 use super::metric_reader::{Metric, MetricReader};
 use crate::frame::Frame;
 use crate::text::{Lang, Text};
+use crate::wording::fill_text;
 use switchyard_api::race::{Unit, WorkCounts, shortfalls};
 
 /// Metrics that count losses, which a run cannot improve by leaving work unfinished.
 const LOSS_METRICS: [Text; 4] =
     [Text::DisksSafetyViolations, Text::MetricShardsLost, Text::Outage, Text::MetricFailed];
 
+/// The share of a run's tasks from which a comparison mentions the unfinished ones. Nearly every
+/// run ends with a few.
+const UNFINISHED_SHARE_MIN: f64 = 0.1;
+
 /// The metrics of a finished run, the most relevant first.
 #[derive(Clone, Debug, PartialEq)]
 pub struct FinalMetrics {
     metrics: Vec<Metric>,
+    /// Whether the scenario has named the first metric, which then leads even if it is unchanged.
+    is_lead_named: bool,
+    /// The number of tasks that still wait or run.
+    unfinished: u64,
+    /// Whether the metrics leave out enough unfinished tasks to mislead.
+    omits_tasks: bool,
     /// The amounts of finished and unfinished work.
     work: WorkCounts,
     /// Whether the outage was still going on when the run ended. Two such outages cannot be
@@ -40,8 +52,30 @@ impl FinalMetrics {
         // Each kind of picture selects its own metrics.
         let selected_metrics =
             (Picture::of_kind(final_frame.picture_kind).outcome_metrics)(&reader);
-        let metrics = selected_metrics.into_iter().flatten().chain([undone]).collect();
-        Self { metrics, work, is_outage_open: reader.is_outage_open() }
+        let mut metrics: Vec<_> = selected_metrics.into_iter().flatten().collect();
+
+        let named = named_measures(final_frame.session().model().title()).unwrap_or_default();
+        let find = |label: &Text| metrics.iter().find(|metric| metric.label == *label).cloned();
+        // A variant of the scenario may lack the measure.
+        let is_lead_named = named.first().and_then(find).is_some();
+        if is_lead_named {
+            metrics = named.iter().filter_map(find).collect();
+        }
+        metrics.push(undone);
+
+        let view = &final_frame.view;
+        let unfinished = view.tally.waiting + view.tally.running;
+        // Clients give up on their requests, which then count as failed.
+        let omits_tasks = view.metrics.clients().is_none()
+            && unfinished as f64 > UNFINISHED_SHARE_MIN * view.tally.arrived as f64;
+        Self {
+            metrics,
+            is_lead_named,
+            unfinished,
+            omits_tasks,
+            work,
+            is_outage_open: reader.is_outage_open(),
+        }
     }
 
     /// Returns the formatted value of the metric with this `label`.
@@ -58,11 +92,20 @@ impl FinalMetrics {
     }
 
     pub(super) fn key_metric<'a>(&'a self, earlier: &'a Self) -> Option<[&'a Metric; 2]> {
-        let label = match self.differences(earlier).first() {
+        let label = match self.leading_change(&self.differences(earlier)) {
             Some(change) => change.label,
             None => self.unchanged_metric(earlier).label,
         };
         Some([self.metric(label)?, earlier.metric(label)?])
+    }
+
+    /// Returns the change that the headline reports, or `None` if it reports an unchanged metric.
+    fn leading_change<'a>(&self, changes: &'a [MetricChange]) -> Option<&'a MetricChange> {
+        let first = changes.first()?;
+        // Undone work comes before other changes only if one run has completed markedly less.
+        let is_shortfall = first.label == Text::MetricUndone && changes.len() > 1;
+        let leads = !self.is_lead_named || first.label == self.metrics[0].label || is_shortfall;
+        leads.then_some(first)
     }
 
     fn metric(&self, label: Text) -> Option<&Metric> {
@@ -71,6 +114,9 @@ impl FinalMetrics {
 
     /// Returns the metric to report if nothing differs. Losses that neither run has say little.
     fn unchanged_metric(&self, earlier: &Self) -> &Metric {
+        if self.is_lead_named {
+            return &self.metrics[0];
+        }
         self.comparable_metrics(earlier)
             .find(|metric| metric.amount > 0.0 || !LOSS_METRICS.contains(&metric.label))
             .expect("undone work is always measured")
@@ -121,21 +167,31 @@ impl FinalMetrics {
             };
 
         let differences = self.differences(earlier);
-        let Metric { label, value, .. } = self.unchanged_metric(earlier);
-        let unchanged_text = || {
-            lang.translate_with(Text::MetricUnchanged, &[setting, &format_metric(*label, value)])
+        let leading = self.leading_change(&differences);
+        let headline = match leading {
+            Some(change) => describe_change(Text::MetricChanged, setting, change),
+            None => {
+                let Metric { label, value, .. } = self.unchanged_metric(earlier);
+                lang.translate_with(
+                    Text::MetricUnchanged,
+                    &[setting, &format_metric(*label, value)],
+                )
+            }
         };
-        let baseline_text =
-            || lang.translate_with(Text::KnobComparedWithBaseline, &[earlier_setting]);
 
-        [
-            differences.first().map_or_else(unchanged_text, |first| {
-                describe_change(Text::MetricChanged, setting, first)
-            }),
-            differences.get(1).map_or_else(baseline_text, |second| {
-                describe_change(Text::SecondMetricChanged, earlier_setting, second)
-            }),
-        ]
+        // Times cover only finished tasks, so the others matter more than a second metric.
+        let mentions_unfinished = (self.omits_tasks || earlier.omits_tasks)
+            && leading.is_none_or(|change| change.label != Text::MetricUndone);
+        let detail = if mentions_unfinished {
+            let is_same = self.unfinished == earlier.unfinished;
+            let text = if is_same { Text::UnfinishedInBoth } else { Text::UnfinishedChanged };
+            fill_text(lang, text, &[&earlier_setting, &self.unfinished, &earlier.unfinished])
+        } else if let Some(second) = differences.get(usize::from(leading.is_some())) {
+            describe_change(Text::SecondMetricChanged, earlier_setting, second)
+        } else {
+            lang.translate_with(Text::KnobComparedWithBaseline, &[earlier_setting])
+        };
+        [headline, detail]
     }
 }
 
@@ -164,6 +220,44 @@ mod tests {
         current
             .comparison_sentences(&earlier, Lang::En, [label, &knob.choices[knob.chosen].label])
             .map(|sentence| sentence.replace('\u{a0}', " "))
+    }
+
+    #[test]
+    fn a_comparison_leads_with_the_measure_that_its_scenario_names() {
+        assert_eq!(
+            sentences_after_choosing("backoff", "1")[0],
+            "1: failed requests 19 instead of 0."
+        );
+        assert_eq!(sentences_after_choosing("backoff", "8")[0], "8: failed requests 0, as before.");
+    }
+
+    #[test]
+    fn a_comparison_mentions_the_tasks_that_its_metrics_omit() {
+        assert_eq!(
+            sentences_after_choosing("dominant-resource", "Weighted max-min fair share"),
+            [
+                "Weighted max-min fair share: dominant shares 89 % / 33 % instead of 67 % / 67 %.",
+                "Whole run against “Dominant resource fairness”; unfinished tasks 60 in both."
+            ]
+        );
+    }
+
+    #[test]
+    fn every_named_measure_is_measured() {
+        for (keys, labels) in crate::pictures::measures::MEASURES {
+            for key in keys {
+                let frame = player(key).frame_after_lookahead();
+                let outcome = FinalMetrics::from_final_frame(frame.final_frame.as_ref().unwrap());
+                let measured: Vec<_> = outcome.metrics.iter().map(|metric| metric.label).collect();
+                assert_eq!(measured, [labels, &[Text::MetricUndone]].concat(), "{key}");
+            }
+        }
+    }
+
+    #[test]
+    fn turnaround_by_weight_is_reported_only_where_weights_decide() {
+        let [_, detail] = sentences_after_choosing("multilevel-feedback", "100 ms");
+        assert!(detail.ends_with("; turnaround 11.9 s instead of 11 s."), "{detail}");
     }
 
     #[test]

@@ -19,6 +19,8 @@ use super::comparison::RunPair;
 use super::metric_reader::{Metric, MetricReader};
 use super::{Canvas, Picture};
 use crate::drawing::GAP;
+use crate::frame::Frame;
+use crate::text::{Lang, Text};
 use model::{Model, Topic};
 use schedule::Schedule;
 use switchyard_diagram::svg::{Area, SvgBuilder};
@@ -138,6 +140,7 @@ fn draw_main(svg: &mut SvgBuilder, model: &Model, area: Area, draw_schedule: Opt
 
 /// Returns the metrics by which two finished runs are compared, the most relevant first.
 fn outcome(metrics: &MetricReader) -> Vec<Option<Metric>> {
+    let is_priced = metrics.frame.session().model().nodes().iter().any(|node| node.price.is_some());
     vec![
         metrics.by_key("batch_done"),
         metrics.by_key("batch_starved"),
@@ -145,5 +148,23 @@ fn outcome(metrics: &MetricReader) -> Vec<Option<Metric>> {
         metrics.by_key("wait_mean"),
         metrics.longest_wait(),
         metrics.makespan(),
+        dominant_shares(metrics.frame),
+        if is_priced { metrics.by_key("cost_used") } else { None },
     ]
+}
+
+/// Returns the tenants' dominant shares at the end of a run, if tasks still compete for them.
+fn dominant_shares(frame: &Frame) -> Option<Metric> {
+    const TENANTS_MAX: usize = 4;
+    let session = frame.session();
+    // Only the numbers are read, so the language does not matter.
+    let model = Model::new(frame, &session, Lang::En);
+    if model.topic != Topic::Tenants || frame.view.tally.waiting == 0 {
+        return None;
+    }
+
+    let rows = bars::build(&model).rows;
+    let shares: Vec<_> = rows.iter().take(TENANTS_MAX).map(|row| row.value.as_str()).collect();
+    let largest = rows.iter().map(|row| row.fraction).fold(0.0, f64::max);
+    Some(Metric { label: Text::MetricDominantShares, amount: largest, value: shares.join(" / ") })
 }

@@ -67,6 +67,9 @@ fn outcome(metrics: &MetricReader) -> Vec<Option<Metric>> {
     let view = &metrics.frame.view;
     let has_deadlines = has_deadline_results(&view.metrics);
     let has_priorities = view.queue_policy.key == "priority";
+    let has_weights = metrics.frame.session().model().sources().any(|source| {
+        source.weight().is_some() || source.tasks().iter().any(|task| task.weight.is_some())
+    });
     vec![
         if has_deadlines { metrics.labelled(Text::MetricMissedDeadlines, "missed") } else { None },
         // Priorities can starve a task, which the longest wait shows best.
@@ -74,7 +77,11 @@ fn outcome(metrics: &MetricReader) -> Vec<Option<Metric>> {
         metrics.by_key("wait_mean"),
         metrics.labelled(Text::MetricResponse, "response_mean"),
         if has_priorities { None } else { metrics.longest_wait() },
-        metrics.task_time(Text::MetricWeightedTurnaround, view.metrics.all.weighted_turnaround),
+        if has_weights {
+            metrics.task_time(Text::MetricTurnaroundByWeight, view.metrics.all.weighted_turnaround)
+        } else {
+            metrics.by_key("turnaround_mean")
+        },
         Some(Metric::count(Text::MetricPreemptions, view.tally.preempted)),
     ]
 }

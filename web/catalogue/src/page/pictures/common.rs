@@ -15,6 +15,8 @@ texts! {
     KnobComparing: "{0}: running the same seed again…", "{0}：正在用同一个种子重新运行……";
     KnobComparedWithBaseline: "Whole run, same seed, against “{0}”.", "同一种子，与“{0}”的整次运行相比。";
     SecondMetricChanged: "Whole run against “{0}”; {1} instead of {2}.", "与“{0}”的整次运行相比；{1}，原来是 {2}。";
+    UnfinishedChanged: "Whole run against “{0}”; unfinished tasks {1} instead of {2}.", "与“{0}”的整次运行相比；未完成的任务 {1} 个，原来是 {2} 个。";
+    UnfinishedInBoth: "Whole run against “{0}”; unfinished tasks {1} in both.", "与“{0}”的整次运行相比；两次都有 {1} 个任务未完成。";
     PolicyChangedByUser: "{0}, with a policy that you changed.", "{0}，其中的策略已由你改动。";
     WholeRunMetric: "whole run: {0} {1}", "整次运行：{0} {1}";
     OtherRun: "other run", "对照";
@@ -29,7 +31,8 @@ texts! {
     MetricUndone: "work left undone", "未完成的工作";
     MetricMissedDeadlines: "missed deadlines", "逾期任务数";
     MetricResponse: "mean response time", "平均响应时间";
-    MetricWeightedTurnaround: "weighted turnaround", "加权周转时间";
+    MetricDominantShares: "dominant shares", "主导资源份额";
+    MetricTurnaroundByWeight: "turnaround by weight", "按权重平均的周转时间";
     MetricLongestWait: "longest wait", "最长等待时间";
     MetricPreemptions: "preemptions", "抢占次数";
     MetricLatency: "mean latency", "平均延迟";

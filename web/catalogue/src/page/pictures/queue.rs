@@ -60,7 +60,7 @@ texts! {
     QueueMeanWait: "Mean wait", "平均等待时间";
     QueueMeanWaitSoFar: "Mean wait so far", "目前的平均等待时间";
     QueueLongestWait: "Longest wait", "最长等待时间";
-    QueueWeightedTurnaround: "Weighted turnaround", "加权平均周转时间";
+    QueueWeightedTurnaround: "Turnaround by weight", "按权重平均的周转时间";
     QueueDeadlinesMissed: "Deadlines missed", "错过截止时间的任务";
     QueuePredictionError: "Mean prediction error", "平均预测误差";
     QueueShareError: "Largest share error", "最大份额误差";
