@@ -163,6 +163,9 @@ fn round_values_between(low: f64, high: f64, integers_only: bool) -> impl Iterat
 }
 
 #[cfg(test)]
+mod scope_tests;
+
+#[cfg(test)]
 mod tests {
     use super::*;
 

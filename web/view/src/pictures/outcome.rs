@@ -256,8 +256,13 @@ mod tests {
 
     #[test]
     fn turnaround_by_weight_is_reported_only_where_weights_decide() {
-        let [_, detail] = sentences_after_choosing("multilevel-feedback", "100 ms");
-        assert!(detail.ends_with("; turnaround 11.9 s instead of 11 s."), "{detail}");
+        assert_eq!(
+            sentences_after_choosing("multilevel-feedback", "100 ms"),
+            [
+                "100 ms: mean wait 1.05 s instead of 1 s.",
+                "Whole run against “1 s”; turnaround 11.1 s instead of 11 s."
+            ]
+        );
     }
 
     #[test]

@@ -47,4 +47,5 @@ texts! {
     JobKnobNever: "No copies", "不启动副本";
     JobKnobSpeculate: "Speculate", "推测执行";
     JobKnobSpeed: "Speed of {0}", "{0} 的速度";
+    JobKnobGroupSpeed: "Speed of the first {0} nodes", "前 {0} 个节点的速度";
 }

@@ -101,6 +101,7 @@ texts! {
     // The knob: the one setting that the user can adjust beside the picture.
     QueueKnobSlice: "Time slice", "时间片";
     QueueKnobFirstSlice: "Time slice on level 1", "第 1 级的时间片";
+    QueueKnobBaseSlice: "Base time slice", "基准时间片";
     QueueKnobBoost: "Boost interval", "优先级提升周期";
     QueueKnobAging: "Aging interval", "老化：每提升一级所需时间";
     QueueKnobLatency: "Scheduling latency", "调度周期";

@@ -36,10 +36,12 @@ pub fn knob(model: &Model, lang: Lang) -> Option<Knob> {
     };
 
     Some(if *model.binding().value != Binding::Late || tasks().nth(nodes).is_none() {
-        let label = lang.translate_with(
-            Text::JobKnobSpeed,
-            &[&truncate_name(first.name.as_deref().unwrap_or("w1"))],
-        );
+        let label = if first.count > 1 {
+            lang.translate_with(Text::JobKnobGroupSpeed, &[&first.count.to_string()])
+        } else {
+            let name = truncate_name(first.name.as_deref().unwrap_or("w1"));
+            lang.translate_with(Text::JobKnobSpeed, &[&name])
+        };
         let choice = |speed: f64| {
             KnobChoice::new(
                 format!("×{}", format_trimmed(speed, 3)),

@@ -69,7 +69,9 @@ fn parameter_knob(model: &Model, lang: Lang) -> Option<Knob> {
                 choice,
             ));
         }
-        "mlfq" | "feedback" => (Text::QueueKnobFirstSlice, "quantum", QUANTUM_PRESETS_SECONDS),
+        "mlfq" => (Text::QueueKnobFirstSlice, "quantum", QUANTUM_PRESETS_SECONDS),
+        // The slice of every level is a multiple of this one.
+        "feedback" => (Text::QueueKnobBaseSlice, "quantum", QUANTUM_PRESETS_SECONDS),
         "round_robin" | "lottery" | "stride" => {
             (Text::QueueKnobSlice, "quantum", QUANTUM_PRESETS_SECONDS)
         }
@@ -80,6 +82,12 @@ fn parameter_knob(model: &Model, lang: Lang) -> Option<Knob> {
 
     let (current, lower_levels) = match value(name)? {
         Value::Duration(current) => (*current, &[][..]),
+        // The last slice of the list also applies to all lower levels, which must keep it.
+        Value::Durations(per_level)
+            if per_level.len() == 1 && value("num_queues") != Some(&Value::Integer(1)) =>
+        {
+            (per_level[0], &per_level[..])
+        }
         Value::Durations(per_level) => {
             per_level.split_first().map(|(first, lower_levels)| (*first, lower_levels))?
         }
