@@ -7,6 +7,7 @@ use crate::timeline::{MarkKind, TimelineMark};
 use switchyard_api::clock::{Duration, Time};
 use switchyard_api::heal::Remedy;
 use switchyard_api::ids::NodeId;
+use switchyard_api::scenario::ServiceKind;
 use switchyard_api::subject::PictureKind;
 use switchyard_api::trace::{DiskEvent, EventKind, ResilienceEvent, Site};
 use switchyard_api::view::Span;
@@ -87,7 +88,8 @@ pub fn mark_name(frame: &Frame, lang: Lang, mark: &TimelineMark) -> String {
         }
         Some(EventKind::ServiceSettled { service, .. }) => {
             subject = frame.service_name(*service);
-            Text::MarkNamedServiceReady
+            let is_job = frame.service(*service).is_some_and(|it| it.kind == ServiceKind::Job);
+            if is_job { Text::MarkNamedJobCompleted } else { Text::MarkNamedServiceReady }
         }
         Some(EventKind::ServiceScaled { replicas, .. }) => {
             subject = replicas.to_string();
@@ -215,7 +217,7 @@ mod tests {
             ),
             (
                 "start-order",
-                "cache ready; db ready; migration ready; api ready; web ready; all services stop",
+                "cache ready; db ready; migration completed; api ready; web ready; all services stop",
             ),
             ("limit-aimd", "w1 slows down; longest queue; first refusal; w1 at full speed"),
             ("deadlines", "w3 stalls; expired call skipped; longest queue; w3 resumes"),

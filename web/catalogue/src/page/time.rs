@@ -88,6 +88,7 @@ MarkResult: "result", "结果";
     MarkSlowsDown: "{0} slows down", "{0} 变慢";
     MarkFullSpeed: "{0} at full speed", "{0} 恢复全速";
     MarkNamedServiceReady: "{0} ready", "{0} 就绪";
+    MarkNamedJobCompleted: "{0} completed", "{0} 已完成";
     MarkScaledTo: "scale to {0}", "副本数调至 {0}";
     MarkServicesStop: "all services stop", "停止全部服务";
     MarkServicesStart: "all services start", "启动全部服务";

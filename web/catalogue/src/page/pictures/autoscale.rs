@@ -43,6 +43,7 @@ texts! {
     AutoscaleReady: "Ready", "就绪";
     AutoscaleOfTotal: "of {0}", "/ {0}";
     AutoscaleOfReady: "of {0} ready", "/ {0} 就绪";
+    AutoscaleOfCompleted: "of {0} completed", "/ {0} 已完成";
     AutoscaleAtLeast: "an update keeps at least {0}", "更新时至少保留 {0} 个";
     AutoscaleAtMost: "at most {0}, plus stopping", "最多 {0} 个，停止中的除外";
     AutoscaleRestarts: "restarts: {0}", "重启 {0} 次";

@@ -9,7 +9,8 @@ texts! {
     PackingWaiting: "Waiting: {0}", "等待：{0}";
     PackingQueueEmpty: "empty", "空";
     PackingFree: "{0} free", "空闲 {0}";
-    PackingBusy: "{0} % busy", "利用率 {0}%";
+    PackingBusy: "{0} % busy so far", "至今利用率 {0}%";
+    PackingBusyShort: "mean {0} %", "平均 {0}%";
     PackingPrice: "${0}/h", "${0}/时";
     PackingSpeed: "speed {0}", "速度 {0}";
     PackingStranded: "{0} stranded", "碎片 {0}";

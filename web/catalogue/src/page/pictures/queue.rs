@@ -72,7 +72,7 @@ texts! {
     QueueSumOfWaits: "{0} in all ÷ {1}", "共 {0} ÷ {1}";
     QueueMeanNote: "mean {0}", "平均 {0}";
     QueueWaited: "Waited", "已等待";
-    QueueDoneLate: "Late / done", "逾期 / 完成";
+    QueueMissedOfDue: "Missed / due", "逾期 / 应完成";
     QueueEstimateAndLength: "Estimate → true length", "估计 → 实际时长";
     QueueShareAndTicketShare: "Share of CPU / share of tickets", "CPU 份额 / 彩票份额";
     QueueShareAndFairShare: "Share since arrival / fair share", "到达以来的份额 / 应得份额";

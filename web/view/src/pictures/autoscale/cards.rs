@@ -10,7 +10,7 @@ use crate::effective;
 use crate::numbers::{NO_VALUE, format_decimal, format_trimmed};
 use crate::pictures::canvas::keyed_group;
 use crate::text::{Lang, Text};
-use switchyard_api::scenario::ScaleMetric;
+use switchyard_api::scenario::{ScaleMetric, ServiceKind};
 use switchyard_api::script::Role;
 use switchyard_api::trace::{ScaleBasis, ScaleLimit};
 use switchyard_api::view::{AutoscalerIteration, ElasticView, ServiceView};
@@ -163,15 +163,21 @@ fn rollout_cards(model: &AutoscaleModel, service: &ServiceView) -> Vec<Card> {
 }
 
 fn service_card(lang: Lang, service: &ServiceView) -> Card {
-    let colour = if service.ready < service.desired {
+    // A job runs to completion, and is never ready.
+    let (count, unit) = if service.kind == ServiceKind::Job {
+        (service.completed, Text::AutoscaleOfCompleted)
+    } else {
+        (service.ready, Text::AutoscaleOfReady)
+    };
+    let colour = if count < service.desired {
         Colour::Orange
     } else {
         service_version_colour(service.id, service.version)
     };
     Card {
-        unit: lang.translate_with(Text::AutoscaleOfReady, &[&service.desired.to_string()]),
+        unit: lang.translate_with(unit, &[&service.desired.to_string()]),
         note: lang.translate_with(Text::AutoscaleRestarts, &[&service.restarts.to_string()]),
-        ..Card::new(&service.name, service.ready, colour)
+        ..Card::new(&service.name, count, colour)
     }
 }
 

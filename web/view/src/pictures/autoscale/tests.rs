@@ -6,6 +6,7 @@ use super::model::AutoscaleModel;
 use crate::frame::Frame;
 use crate::pictures::test_support::{self, DESKTOP_SIZE, RenderedPicture};
 use crate::player::Player;
+use crate::shown_marks::{mark_name, shown_marks};
 use crate::text::Lang;
 use switchyard_api::builtin;
 use switchyard_api::clock::{Duration, MICROS_PER_SECOND, Time};
@@ -212,4 +213,16 @@ fn the_result_names_the_failed_requests() {
         clients.failed, clients.requests
     );
     assert!(detail.starts_with(&start), "{detail}");
+}
+
+#[test]
+fn a_job_is_completed_on_its_card_and_on_the_timeline() {
+    let mut player = test_support::player("start-order");
+    player.seek(Time(20_000_000));
+    let frame = player.frame();
+    let drawn = RenderedPicture::render(&frame, Lang::En, DESKTOP_SIZE);
+    assert!(drawn.texts.iter().any(|(text, ..)| text == "of 1 completed"));
+
+    let marks = shown_marks(&frame);
+    assert!(marks.iter().any(|mark| mark_name(&frame, Lang::En, mark) == "migration completed"));
 }

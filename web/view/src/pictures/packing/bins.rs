@@ -226,16 +226,16 @@ impl Bin<'_> {
             }
             _ => String::new(),
         };
-        let [busy, percent_only] = [Text::PackingBusy, Text::PackingPercent]
+        let [busy, short] = [Text::PackingBusy, Text::PackingBusyShort]
             .map(|template| lang.translate_with(template, &[&format_percent(node.utilisation)]));
         if detail.is_empty() {
-            draw_centred_label(svg, second, small_style(), &[&busy, &percent_only])
+            draw_centred_label(svg, second, small_style(), &[&busy, &short])
         } else {
             draw_centred_label(
                 svg,
                 second,
                 small_style(),
-                &[&format!("{detail} · {busy}"), &detail],
+                &[&format!("{detail} · {busy}"), &format!("{detail} · {short}"), &detail],
             )
         }
     }

@@ -256,3 +256,11 @@ fn the_caption_tells_of_the_latest_event_with_its_time() {
         "At 5 s, task 2 finished on node2, which left 100 of its 100 processors free."
     );
 }
+
+#[test]
+fn the_utilisation_of_an_empty_node_is_labelled_as_an_average() {
+    let mut player = test_support::player("dispatcher");
+    player.seek(Time(7_200_000));
+    let drawn = RenderedPicture::render(&player.frame(), Lang::En, DESKTOP_SIZE);
+    assert!(drawn.texts.iter().any(|(text, ..)| text == "21 % busy so far"));
+}

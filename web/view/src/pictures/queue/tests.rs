@@ -299,3 +299,20 @@ fn no_task_runs_on_a_paused_node() {
     let detail = (PICTURE.caption)(&frame_at(&scenario, 8.0), Lang::En).detail;
     assert_eq!(detail, "No task runs. Ready tasks: 1.");
 }
+
+#[test]
+fn the_rows_add_up_to_the_missed_deadlines() {
+    let config = builtin::config("domino-effect").unwrap();
+    for queue in ["edf", "rate_monotonic"] {
+        let config = config.clone().into_overridden(&[("policies.queue", queue)]).unwrap();
+        let mut player = Player::new(config).unwrap();
+        for millis in [24_000, 96_400, 120_000] {
+            player.seek(Time(millis * 1_000));
+            let frame = player.frame();
+            let model = super::model::Model::from_frame(&frame, Lang::En);
+            let (_, rows) = super::metrics::metric_rows(&model);
+            let missed: f64 = rows.iter().map(|row| row.value).sum();
+            assert_eq!(missed as u64, frame.view.metrics.missed, "{queue}, {millis} ms");
+        }
+    }
+}
