@@ -183,12 +183,16 @@ impl Stage {
 
     /// Returns whether the picture's sentence is `text`, or the same state with other numbers.
     fn has_sentence(&self, text: &str) -> bool {
-        let own = &self.caption.text;
-        if is_dated(self.lang, own) { own == text } else { differs_only_in_numbers(own, text) }
+        let latest = &self.caption.text;
+        if is_dated(self.lang, latest) {
+            latest == text
+        } else {
+            differs_only_in_numbers(latest, text)
+        }
     }
 
-    /// Returns a caption with `text` in place of the picture's sentence. In some pictures the second
-    /// line explains that sentence, and so gives way to the leader or the task counts.
+    /// Returns a caption with `text` in place of the picture's sentence. A second line that would
+    /// explain that sentence gives way to the leader or the task counts.
     fn with_sentence(&self, text: String) -> StageCaption {
         let detail = match self.kind {
             PictureKind::Cluster if self.frame.view.control.len() > 1 => {
