@@ -2,9 +2,10 @@
 
 use super::memory;
 use anyhow::ensure;
-use switchyard::scenario::Input;
+use switchyard::scenario::{Input, Step};
 use switchyard::world::World;
 use switchyard_api::race;
+use switchyard_api::scenario::Intervention;
 use switchyard_api::scenario::model::Model;
 
 /// The bytes of the memory limit budgeted for each waiting task. A task actually uses about half as
@@ -20,7 +21,10 @@ const EARLY_REJECTION_FACTOR: f64 = 4.0;
 pub fn check_offered_load(model: &Model) -> anyhow::Result<()> {
     let may_grow = model.autoscale().is_some()
         || model.script().iter().any(|step| matches!(step.input, Input::AddNode(_)));
-    if may_grow || model.has_clients() || model.queue_limit().value.is_some() {
+    let sets_load =
+        |step: &Step| matches!(step.input.intervention(), Some(Intervention::SetLoad { .. }));
+    let may_calm = model.script().iter().any(sets_load);
+    if may_grow || may_calm || model.has_clients() || model.queue_limit().value.is_some() {
         return Ok(());
     }
     for (source_index, source) in model.sources().enumerate() {

@@ -182,6 +182,7 @@ values:
   script.0.impair.to: [n3]
   script.0.lying_disk.node: [n3]
   script.0.read_as.node: [n3]
+  script.0.set_load.class: [a, b]
   script.0.slow_disk.node: [n3]
   script.0.slow.node: [w2]
   script.0.stall.node: [w2]
@@ -555,6 +556,7 @@ situations:
   - {for: [script.0.up], with: [containers], set: {script: [{at: 9s}, {at: 5s, down: all}]}}
   - {for: [script.0.scale], with: [containers], set: {script: [{at: 9s, scale: {service: web, replicas: 7}}]}}
   - {for: [script.0.update], with: [containers], set: {script: [{at: 9s, update: {service: web, image: {name: big, size: 10}}}], network.bandwidth: 1}}
+  - {for: [script.0.set_load], set: {script: [{at: 1s, set_load: {percent: 200}}]}}
   - {for: [script.0.slow], set: {script: [{at: 1s, slow: {node: w1, factor: 0.5}}]}}
   - {for: [script.0.slow.delay], with: [plane], set: {script: [{at: 1s, slow: {node: n1, delay: 9ms}}]}}
   - {for: [script.0.stall], set: {script: [{at: 1s, stall: {node: w1, for: 1s}}]}}

@@ -3789,6 +3789,14 @@ export interface Limits {
   maxEvents?: number | null;
 }
 
+/** Change of the arrival rate. */
+export interface LoadChange {
+  /** Class whose sources change. Default: every source that has `arrivals`. */
+  class?: string | null;
+  /** New arrival rate, in percent of the rate that the source gives, from 1 to 10,000. */
+  percent: number;
+}
+
 /** A text node, or an HTML element with its content. */
 export type Markup =
   /** Plain text. */
@@ -7158,6 +7166,15 @@ export type Step =
     /** Time of the step. */
     at: Time;
     flush: string;
+  }
+  /**
+   * Scales the arrival rate of sources, and leaves the sizes of their tasks alone. Cycles and the rows
+   * of a table keep their times, and bursts their mean lengths.
+   */
+  | {
+    /** Time of the step. */
+    at: Time;
+    set_load: LoadChange;
   };
 
 /** The reason why a container is ordered to stop. */

@@ -65,7 +65,7 @@ fn short_value(value: &serde_json::Value) -> Option<String> {
         serde_json::Value::String(text) => Some(text.clone()),
         serde_json::Value::Number(number) => Some(number.to_string()),
         serde_json::Value::Object(fields) => {
-            let identifying_field = ["node", "service", "class", "name", "from"]
+            let identifying_field = ["node", "service", "percent", "class", "name", "from"]
                 .iter()
                 .find_map(|key| fields.get(*key));
             // A policy with parameters is serialised as a map whose key is the policy's name.

@@ -165,7 +165,8 @@ impl JsonSchema for Step {
         }));
         inputs.push(json!({
             "description": "Scales the arrival rate of sources, and leaves the sizes of their tasks \
-                            alone. Bursts, cycles and the rows of a table keep their times.",
+                            alone. Cycles and the rows of a table keep their times, and bursts their \
+                            mean lengths.",
             "type": "object",
             "properties": {"set_load": load_change},
             "required": ["set_load"],

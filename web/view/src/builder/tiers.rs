@@ -144,9 +144,7 @@ pub(super) fn remove(config: &mut RunConfig, system: &TieredSystem, source: usiz
     }
 
     let scenario = &mut config.scenario;
-    scenario
-        .script
-        .retain(|step| step.input.intervention() != Some(Intervention::FlushCache(&class)));
+    scenario.script.retain(|step| with_class_renamed(&step.input, &class, &class).is_none());
 
     let others = || {
         (0..)
@@ -177,6 +175,19 @@ pub(super) fn remove_at<T>(items: &mut Vec<T>, indexes: &[usize]) {
     items.retain(|_| counter.next().is_some_and(|index| !indexes.contains(&index)));
 }
 
+/// Returns `input` for the class `new`, if it is an intervention that names the class `old`.
+fn with_class_renamed(input: &Input, old: &str, new: &str) -> Option<Input> {
+    match input.intervention()? {
+        Intervention::FlushCache(class) if class == old => {
+            Some(Intervention::FlushCache(new).into())
+        }
+        Intervention::SetLoad { percent, class: Some(class) } if class == old => {
+            Some(Intervention::SetLoad { percent, class: Some(new) }.into())
+        }
+        _ => None,
+    }
+}
+
 /// Renames the task class of `source`, and the node group of the same name.
 pub(super) fn rename(config: &mut RunConfig, source: usize, new: &str) {
     let old = config
@@ -188,8 +199,8 @@ pub(super) fn rename(config: &mut RunConfig, source: usize, new: &str) {
         }
     }
     for step in &mut config.scenario.script {
-        if step.input.intervention() == Some(Intervention::FlushCache(&old)) {
-            step.input = Intervention::FlushCache(new).into();
+        if let Some(input) = with_class_renamed(&step.input, &old, new) {
+            step.input = input;
         }
     }
     replace_calls(config, &old, &|mut call| {

@@ -38,14 +38,7 @@ enum Process {
         low: u64,
         span: u64,
     },
-    Bursty {
-        gaps: Gaps,
-        /// The lengths of the bursts.
-        on: Gaps,
-        /// The lengths of the pauses between bursts.
-        off: Gaps,
-        burst_end: Option<Time>,
-    },
+    Bursty(Bursts),
     Diurnal {
         gaps: Gaps,
         /// The amplitude of the rate, as a share of its mean.
@@ -53,6 +46,22 @@ enum Process {
         period: Duration,
     },
     Table(TableSampler),
+}
+
+/// The state of an on-off process, which begins with a burst.
+#[derive(Clone, Debug)]
+struct Bursts {
+    gaps: Gaps,
+    /// The lengths of the bursts.
+    on: Gaps,
+    /// The lengths of the pauses between bursts.
+    off: Gaps,
+    /// The end of the burst in which the search for the pending arrival began.
+    previous_end: Time,
+    /// The start of the pending arrival's burst, or an earlier time if that burst has begun.
+    start: Time,
+    /// The end of the pending arrival's burst.
+    end: Option<Time>,
 }
 
 /// A sampler of exponentially distributed gaps.
@@ -101,12 +110,14 @@ impl ArrivalSampler {
             Arrivals::Uniform { low, high } => {
                 Process::Uniform { low: low.0, span: high.0 - low.0 + 1 }
             }
-            Arrivals::Bursty { rate, on, off } => Process::Bursty {
+            Arrivals::Bursty { rate, on, off } => Process::Bursty(Bursts {
                 gaps: gaps_with_rate(rate),
                 on: gaps_with_mean(on),
                 off: gaps_with_mean(off),
-                burst_end: None,
-            },
+                previous_end: Time::ZERO,
+                start: Time::ZERO,
+                end: None,
+            }),
             Arrivals::Diurnal { rate, swing, period } => {
                 Process::Diurnal { gaps: gaps_with_rate(rate * (1.0 + swing)), swing, period }
             }
@@ -132,9 +143,7 @@ impl ArrivalSampler {
             Process::Uniform { low, span } => {
                 time_or_never(now.0.saturating_add(*low + rng.below(*span)))
             }
-            Process::Bursty { gaps, on, off, burst_end } => {
-                next_in_bursts(gaps, on, off, burst_end, now, rng)
-            }
+            Process::Bursty(bursts) => bursts.next(now, rng),
             Process::Diurnal { gaps, swing, period } => {
                 next_by_thinning(gaps, *swing, *period, now, rng)
             }
@@ -143,7 +152,8 @@ impl ArrivalSampler {
     }
 
     /// Changes the rate from one multiple of the rate of `original` to another, and returns the time
-    /// that replaces the `pending` arrival. Bursts, cycles and the rows of a table keep their times.
+    /// that replaces the `pending` arrival. Cycles and the rows of a table keep their times, and
+    /// bursts their mean lengths.
     #[doc(hidden)]
     pub fn rescale(
         &mut self,
@@ -167,12 +177,12 @@ impl ArrivalSampler {
                 *low = scale(from).min(high);
                 *span = high - *low + 1;
             }
-            // The pending arrival may begin the next burst, and must not move into the pause.
-            (Process::Bursty { gaps, .. }, Process::Bursty { gaps: written, .. }) => {
-                gaps.mean = written.mean / factor;
-                return pending;
+            // These processes have no memory, so the next arrival can be drawn again.
+            (Process::Bursty(bursts), Process::Bursty(written)) => {
+                bursts.gaps.mean = written.gaps.mean / factor;
+                bursts.return_to(now);
+                return bursts.next(now, rng);
             }
-            // These two processes have no memory, so the next arrival can be drawn again.
             (Process::Diurnal { gaps, .. }, Process::Diurnal { gaps: written, .. }) => {
                 gaps.mean = written.mean / factor;
                 return self.next(now, rng);
@@ -192,31 +202,37 @@ impl ArrivalSampler {
     }
 }
 
-/// Returns the next arrival of an on-off process, which begins with a burst. The rest of a gap is
-/// discarded when a burst ends, because a Poisson process is memoryless.
-fn next_in_bursts(
-    gaps: &mut Gaps,
-    on: &mut Gaps,
-    off: &mut Gaps,
-    burst_end: &mut Option<Time>,
-    now: Time,
-    rng: &mut Rng,
-) -> Time {
-    let mut now = now;
-    let mut end = match *burst_end {
-        Some(end) => end,
-        None => on.after(now, rng),
-    };
-    let next = loop {
-        let next = gaps.after(now, rng);
-        if next <= end || end == Time::NEVER {
-            break next;
+impl Bursts {
+    /// Returns the next arrival. The rest of a gap is discarded when a burst ends, because a Poisson
+    /// process is memoryless.
+    fn next(&mut self, mut now: Time, rng: &mut Rng) -> Time {
+        let mut end = match self.end {
+            Some(end) => end,
+            None => self.on.after(now, rng),
+        };
+        self.previous_end = end;
+
+        let next = loop {
+            let next = self.gaps.after(now, rng);
+            if next <= end || end == Time::NEVER {
+                break next;
+            }
+            now = self.off.after(end, rng);
+            self.start = now;
+            end = self.on.after(now, rng);
+        };
+        self.end = Some(end);
+        next
+    }
+
+    /// Forgets the bursts after `now`, which were drawn in the search for the pending arrival. A
+    /// burst in which no task arrived counts as part of the pause.
+    fn return_to(&mut self, now: Time) {
+        if now < self.start {
+            self.start = Time::ZERO;
+            self.end = Some(self.previous_end.max(now));
         }
-        now = off.after(end, rng);
-        end = on.after(now, rng);
-    };
-    *burst_end = Some(end);
-    next
+    }
 }
 
 /// Returns the next arrival by thinning (Lewis and Shedler, 1979). Candidates arrive at the peak

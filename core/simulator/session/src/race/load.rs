@@ -6,8 +6,8 @@
 //! workload's task sources, the calls that their tasks make, and the nodes at the start. If sources
 //! are active at different times or are pinned to nodes, ρ is that of the busiest time and the
 //! busiest set of nodes. A source with a `limit` is active until it is expected to reach it.
-//! Crashes and submissions in the scenario's script affect every run but not ρ. Retries, memory
-//! and disk are ignored.
+//! Crashes, submissions and `set_load` in the scenario's script affect every run but not ρ.
+//! Retries, memory and disk are ignored.
 
 use std::cell::LazyCell;
 use switchyard_base::clock::{Duration, Time};

@@ -88,6 +88,21 @@ fn a_higher_load_keeps_the_start_the_end_the_limit_and_the_pauses_of_a_source() 
 }
 
 #[test]
+fn a_bursty_source_that_was_nearly_silent_resumes_within_a_pause() {
+    let bursty = source("{bursty: {rate: 8, on: 5s, off: 15s}}");
+    let script = "{at: 0s, set_load: {percent: 1}}, {at: 100s, set_load: {percent: 100}}";
+    let mut total_delay = 0.0;
+    for seed in 0..40 {
+        let mut config = config(&bursty, script).unwrap();
+        config.scenario.seed = seed;
+        let first = arrivals(config).into_iter().find(|(at, ..)| *at >= 100.0).unwrap();
+        total_delay += first.0 - 100.0;
+    }
+    // The arrival that was drawn at the low rate would come after 50 s on average.
+    assert!((8.0..20.0).contains(&(total_delay / 40.0)), "{total_delay}");
+}
+
+#[test]
 fn a_class_can_be_scaled_alone() {
     let every_second = "{deterministic: {every: 1s}}";
     let workload =
