@@ -44,6 +44,8 @@ pub(super) struct Statistics {
     pub next_usage_sample_at: Time,
     latency_percentiles: TailLatencies,
     pub by_class: Vec<ClassStats>,
+    /// The ended tasks that missed their deadlines and all that had one, indexed by class.
+    pub deadline_counts: Vec<[u64; 2]>,
     /// Indexed by tenant, or empty if there is only one.
     tenant_slowdowns: Vec<TenantSlowdowns>,
     /// The outcomes since the warm-up of each class, followed by those of each tenant. It leaves
@@ -109,6 +111,7 @@ impl Statistics {
             inbound: (setup.regions.len() > 1).then(Box::default),
             is_warm_up_pending: setup.warm_up_end > Time::ZERO,
             by_class: vec![ClassStats::default(); setup.classes.len()],
+            deadline_counts: vec![[0; 2]; setup.classes.len()],
             backlogs: vec![BacklogMeter::new(setup.warm_up_end); setup.classes.len()],
             tenant_slowdowns: vec![
                 TenantSlowdowns::default();
@@ -188,7 +191,7 @@ impl Statistics {
             }
         }
 
-        self.counts.deadlines_missed += u64::from(late);
+        self.count_deadline(task, late);
         self.counts.completed += 1;
         self.last_completion = now;
         self.flow.complete(now);
@@ -196,9 +199,20 @@ impl Statistics {
         late
     }
 
+    /// Counts the deadline of a task that has ended, if it had one.
+    #[inline]
+    fn count_deadline(&mut self, task: &Task, is_missed: bool) {
+        if task.attributes.deadline.is_some() {
+            let [missed, due] = &mut self.deadline_counts[task.class.index()];
+            *missed += u64::from(is_missed);
+            *due += 1;
+            self.counts.deadlines_missed += u64::from(is_missed);
+        }
+    }
+
     /// Counts a task that was rejected at `now`.
     pub fn record_rejection(&mut self, task: &Task, now: Time) {
-        self.counts.deadlines_missed += u64::from(task.attributes.deadline.is_some());
+        self.count_deadline(task, true);
         self.counts.rejected += 1;
         self.flow.leave(now);
     }

@@ -199,26 +199,13 @@ fn class_row<'a>(model: &'a Model, focus: Focus, class: ClassId) -> Row<'a> {
             return Row { name, task: None, ..task_row(model, focus, last) };
         }
         (Focus::Deadlines, _) => {
-            // `late` and `due` count only completed tasks, but the run's total includes the others.
-            let overdue = overdue_count(model, class);
-            let missed = done.late + overdue;
-            (format!("{missed} / {}", done.due + overdue), missed as f64)
+            let [missed, due] = model.frame.world().deadline_counts()[class.index()];
+            (format!("{missed} / {due}"), missed as f64)
         }
         _ if done.tasks == 0 || focus == Focus::Estimates => (NO_VALUE.to_owned(), 0.0),
         _ => (seconds_label(done.wait.mean), done.wait.mean),
     };
     Row { name, class, task: None, text, value, reference: None }
-}
-
-/// Returns the number of unfinished tasks of `class` that have missed their deadlines.
-fn overdue_count(model: &Model, class: ClassId) -> u64 {
-    let now = model.frame.view.now;
-    let unfinished = model.tasks.iter().filter(|detail| detail.completed.is_none());
-    let overdue = unfinished.filter(|TaskDetail { task, .. }| {
-        let is_overdue = task.deadline < now || task.deadline == now && !task.remaining.is_zero();
-        task.class == class && is_overdue
-    });
-    overdue.count() as u64
 }
 
 fn wait_time(model: &Model, detail: &TaskDetail) -> Duration {

@@ -304,9 +304,10 @@ fn no_task_runs_on_a_paused_node() {
 fn the_rows_add_up_to_the_missed_deadlines() {
     let config = builtin::config("domino-effect").unwrap();
     for queue in ["edf", "rate_monotonic"] {
-        let config = config.clone().into_overridden(&[("policies.queue", queue)]).unwrap();
+        let config =
+            config.clone().into_overridden(&[("policies.queue", queue), ("until", "30m")]).unwrap();
         let mut player = Player::new(config).unwrap();
-        for millis in [24_000, 96_400, 120_000] {
+        for millis in [24_000, 96_400, 120_000, 1_800_000] {
             player.seek(Time(millis * 1_000));
             let frame = player.frame();
             let model = super::model::Model::from_frame(&frame, Lang::En);

@@ -387,6 +387,15 @@ impl World {
         Some(self.sources.states.get(index)?.load_percent)
     }
 
+    /// Returns whether the source with this `index` has arrivals, and has reached neither its limit
+    /// nor its end.
+    pub fn can_source_send(&self, index: usize) -> bool {
+        let generator = self.setup.sources.get(index).and_then(|source| source.generator.as_ref());
+        generator.is_some_and(|generator| {
+            self.timeline.now <= generator.end && self.sources.states[index].pending.is_some()
+        })
+    }
+
     #[inline]
     pub(in crate::world) fn on_arrival(&mut self, source: u16, sink: &mut AnySink<'_>) {
         let index = source as usize;

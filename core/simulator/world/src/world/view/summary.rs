@@ -39,7 +39,8 @@ pub(in crate::world) struct QueueViewer<'a> {
 /// The open tasks that have already missed their deadlines.
 #[derive(Default)]
 struct OverdueTasks {
-    count: u64,
+    /// The class of each one.
+    classes: Vec<ClassId>,
     /// The class and the lateness so far of each one that arrived after the warm-up.
     measured: Vec<(ClassId, Duration)>,
 }
@@ -183,7 +184,7 @@ impl World {
                 .stats
                 .tenant_fairness(&self.tasks, &self.setup, now)
                 .unwrap_or(all.fairness),
-            missed: self.stats.counts.deadlines_missed + overdue.count,
+            missed: self.stats.counts.deadlines_missed + overdue.classes.len() as u64,
             cost: costs().map(|(cost, _)| cost).sum(),
             cost_used: costs().map(|(cost, busy)| cost * busy).sum(),
             // The probe is a client that writes regularly to measure the control plane.
@@ -246,12 +247,22 @@ impl World {
                 continue;
             }
 
-            overdue.count += 1;
+            overdue.classes.push(task.class);
             if task.arrival >= self.setup.warm_up_end {
                 overdue.measured.push((task.class, now.since(due).max(Duration(1))));
             }
         }
         overdue
+    }
+
+    /// Returns the number of tasks that have missed their deadlines, and of those whose deadlines are
+    /// decided, for each class. The first numbers add up to [`Metrics::missed`].
+    pub fn deadline_counts(&self) -> Vec<[u64; 2]> {
+        let mut counts = self.stats.deadline_counts.clone();
+        for class in self.overdue_tasks().classes {
+            counts[class.index()] = counts[class.index()].map(|count| count + 1);
+        }
+        counts
     }
 
     /// Returns the details of a task, or `None` if it does not exist or ended long ago.
