@@ -304,8 +304,8 @@ fn node_sentence(frame: &Frame, lang: Lang, kind: &EventKind) -> String {
         EventKind::NodePaused { node } => describe(Text::EventPaused, node),
         EventKind::NodeResumed { node } => describe(Text::EventResumed, node),
         EventKind::NodeSlowed { node, speed } => {
-            let speed = format!("{}×", format_decimal(f64::from(speed) / 1_000.0, 2));
-            lang.translate_with(Text::EventSlowed, &[&frame.node_name(node), &speed])
+            let factor = speed_factor(frame, node, speed);
+            lang.translate_with(Text::EventSlowed, &[&frame.node_name(node), &factor])
         }
         EventKind::NodeAdded { node } => describe(Text::EventAdded, node),
         EventKind::NodeRemoved { node } => describe(Text::EventRemoved, node),
@@ -441,6 +441,12 @@ pub fn caption_sentence(frame: &Frame, lang: Lang, event: &Event) -> String {
         count => lang
             .translate_with(Text::NarrateRequeued, &[&frame.node_name(node), &count.to_string()]),
     }
+}
+
+/// Formats a `speed` in thousandths as a factor of the normal speed of `node`.
+fn speed_factor(frame: &Frame, node: NodeId, speed: u32) -> String {
+    let normal = frame.worker(node).map_or(1.0, |worker| worker.nominal_speed);
+    format_decimal(f64::from(speed) / 1_000.0 / normal, 2)
 }
 
 /// Returns the number of tasks that were requeued because `event` declared their node down.

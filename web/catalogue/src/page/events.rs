@@ -35,7 +35,7 @@ texts! {
     EventRestarted: "{0} has restarted, without tasks", "{0} 已重启，没有任务";
     EventPaused: "{0} is paused", "{0} 暂停";
     EventResumed: "{0} resumes", "{0} 恢复运行";
-    EventSlowed: "{0} now works at {1} of normal speed", "{0} 现在的速度是正常的 {1}";
+    EventSlowed: "{0} now works at {1}× of normal speed", "{0} 现在的速度是正常的 {1} 倍";
     EventAdded: "{0} joins", "{0} 加入";
     EventRemoved: "{0} is taken out of service", "{0} 被移除";
     EventDown: "{0} is declared dead: no message for {1}, the limit is {2}", "{0} 被判定为宕机：已有 {1} 没有消息，上限 {2}";

@@ -12,7 +12,7 @@ texts! {
     PastRestarted: "{0} restarted, without tasks", "{0} 重启，上面没有任务";
     PastPaused: "{0} was paused", "{0} 暂停了";
     PastResumed: "{0} resumed", "{0} 恢复了运行";
-    PastSlowed: "{0} changed to {1} of its normal speed", "{0} 的速度变为正常的 {1}";
+    PastSlowed: "{0} changed to {1}× of its normal speed", "{0} 的速度变为正常的 {1} 倍";
     PastAdded: "{0} joined", "{0} 加入了集群";
     PastRemoved: "{0} was taken out of service", "{0} 被移除";
     PastDown: "{0} was declared dead after {1} of silence", "{0} 因沉默 {1} 被判定为宕机";

@@ -162,10 +162,14 @@ impl Stage {
         // The player gives each step of a followed task its time.
         let is_paced =
             frame.is_speed_auto && self.kind == PictureKind::Cluster && frame.is_following();
+        // A baseline may play on after the run has ended, whose result is due at once.
         frame.playing
+            && !frame.view.over
             && !is_paced
             // The first frame describes a run in which nothing has arrived yet.
             && old.frame.view.now.0 > 0
+            // After a jump back, a held event has not happened yet.
+            && frame.view.now >= old.frame.view.now
             // An action needs an answer at once.
             && frame.undo_redo == old.frame.undo_redo
             && (frame.run_id, self.kind, self.lang) == (old.frame.run_id, old.kind, old.lang)

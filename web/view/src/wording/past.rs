@@ -4,9 +4,11 @@
 //! takes to read. The event list has its own column for the time, and uses [`super::sentence`].
 
 use super::vocabulary::Vocabulary;
-use super::{fill_text, format_replicas, job, policy_name_at, raft, requeued_count, site_name};
+use super::{
+    fill_text, format_replicas, job, policy_name_at, raft, requeued_count, site_name, speed_factor,
+};
 use crate::frame::Frame;
-use crate::numbers::{format_decimal, format_duration};
+use crate::numbers::format_duration;
 use crate::text::{Lang, Text};
 use switchyard_api::clock::Time;
 use switchyard_api::consensus::Term;
@@ -74,8 +76,7 @@ impl Teller<'_> {
             EventKind::NodePaused { node } => (Text::PastPaused, node, None),
             EventKind::NodeResumed { node } => (Text::PastResumed, node, None),
             EventKind::NodeSlowed { node, speed } => {
-                let factor = format_decimal(f64::from(speed) / 1_000.0, 2);
-                (Text::PastSlowed, node, Some(factor + "×"))
+                (Text::PastSlowed, node, Some(speed_factor(self.frame, node, speed)))
             }
             EventKind::NodeAdded { node } => (Text::PastAdded, node, None),
             EventKind::NodeRemoved { node } => (Text::PastRemoved, node, None),

@@ -56,3 +56,19 @@ fn a_new_name_makes_a_new_sentence_but_a_new_number_does_not() {
     assert!(differs_only_in_numbers("已完成：9，共 20 个。", "已完成：10，共 20 个。"));
     assert!(!differs_only_in_numbers("T1 went to w2.", "T2 went to w2."));
 }
+
+#[test]
+fn an_event_is_dropped_when_playback_jumps_back_before_it() {
+    let mut player = player("convoy-fcfs");
+    let mut stage = |seconds: u64, text: &str| {
+        player.seek(Time(seconds * 1_000_000));
+        player.set_playing(true);
+        let frame = player.frame();
+        let caption = StageCaption { text: text.to_owned(), detail: String::new() };
+        Stage { kind: frame.picture_kind, frame, lang: Lang::En, caption, now_ms: 0.0 }
+    };
+
+    let mut paced = PacedCaption::new(stage(10, "At 10 s, B ran."));
+    paced.update(stage(2, "At 1 s, A ran."));
+    assert_eq!(paced.shown().text, "At 1 s, A ran.");
+}
