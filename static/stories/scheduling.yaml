@@ -20,12 +20,12 @@ steps:
       en: Tasks arrive faster than it can finish them, so they wait in a queue.
       zh: 任务来得比它做得快，只好排队等待。
   - do: [{uncordon: w2}, {uncordon: w3}, {uncordon: w4}]
-    after: 5s
+    after: 4500ms
     show: [gateway]
     say:
       en: With four workers, a balancer deals the tasks out in turn, and the queue is gone.
       zh: 有了四个工作节点，负载均衡器轮流给它们分派任务，队列就消失了。
-  - do: {submit: {class: tasks, work: 10s}}
+  - do: {at: 500ms, submit: {class: tasks, work: 10s}}
     after: 5500ms
     point: w3
     ask: {set_balance: least_connections}

@@ -21,6 +21,7 @@ mod experiment;
 mod legibility;
 mod presentation_mode;
 mod stories;
+mod scheduling_sandbox;
 mod jobs;
 mod opening;
 mod loading;

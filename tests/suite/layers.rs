@@ -92,7 +92,7 @@ fn read_sources(folder: &str) -> Sources {
             } else {
                 [parent, &[name]].concat()
             };
-            if path.is_dir() {
+            if path.is_dir() && !path.ends_with("tests") {
                 walk(&path, &module, sources);
             } else if path.extension().is_some_and(|extension| extension == "rs")
                 && !path.ends_with("tests.rs")

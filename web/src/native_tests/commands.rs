@@ -35,8 +35,15 @@ use switchyard_view::speed::Speed;
 use switchyard_view::theme::Theme;
 
 /// Short scenarios of each kind of picture.
-pub const SCENARIOS: [&str; 6] =
-    ["raft-sandbox", "leader-crash", "convoy-fcfs", "three-nodes-fcfs", "metastable", "paxos-duel"];
+pub const SCENARIOS: [&str; 7] = [
+    "raft-sandbox",
+    "scheduling-sandbox",
+    "leader-crash",
+    "convoy-fcfs",
+    "three-nodes-fcfs",
+    "metastable",
+    "paxos-duel",
+];
 
 const TABLE: &str = "arrival,length\n0,3\n1,2\n";
 const FILES: [(&str, &str); 6] = [
@@ -99,7 +106,7 @@ fn playback_commands(rng: &mut Rng, browser: &Browser) -> Vec<Command> {
         Command::AutoSpeed,
         Command::SwitchBranch(branch),
         Command::ApplyInput(pick(rng, &inputs)),
-        Command::ApplyInput(pick(rng, &inputs)),
+        Command::ApplyInputs(vec![pick(rng, &inputs), pick(rng, &inputs)]),
         Command::SendTask,
         Command::KeepScript,
         Command::Undo,

@@ -43,6 +43,7 @@ struct Slider {
     value: String,
     stop: usize,
     stop_count: usize,
+    is_enabled: bool,
     on_move: Callback<usize>,
 }
 
@@ -147,7 +148,7 @@ fn picker(scene: &Scene, picker: &Picker) -> Html {
 
 fn load_slider(scene: &Scene) -> Option<Html> {
     let load = Load::at(&scene.frame)?;
-    let value = if load.rate < 0.1 {
+    let value = if load.rate > 0.0 && load.rate < 0.1 {
         format_rate(load.rate)
     } else {
         scene.translate_with(Text::BalanceLoadValue, &[&format_trimmed(load.rate, 1)])
@@ -156,10 +157,11 @@ fn load_slider(scene: &Scene) -> Option<Html> {
         filter_callback(&scene.emit, |stop| controls::set_load(stop).map(Command::ApplyInput));
     let slider = Slider {
         test_id: "load",
-        label: Text::BalanceLoad,
+        label: if load.is_varying { Text::BalanceMeanLoad } else { Text::BalanceLoad },
         value,
         stop: load.stop(),
         stop_count: LOAD_PERCENTS.len(),
+        is_enabled: load.is_adjustable,
         on_move,
     };
     Some(slider.render(scene))
@@ -177,6 +179,7 @@ fn workers_slider(scene: &Scene) -> Html {
         value: count.to_string(),
         stop: count.saturating_sub(1),
         stop_count: WORKERS_MAX.max(count),
+        is_enabled: true,
         on_move,
     };
     slider.render(scene)
@@ -192,7 +195,7 @@ impl Slider {
         html! {
             <label class="yard-slider">
                 <span>{ scene.translate(self.label) }</span>
-                <input type="range" min="0" max={(self.stop_count - 1).to_string()} value={self.stop.to_string()} disabled={is_over}
+                <input type="range" min="0" max={(self.stop_count - 1).to_string()} value={self.stop.to_string()} disabled={is_over || !self.is_enabled}
                     aria-valuetext={self.value.clone()} data-testid={self.test_id} {oninput} />
                 <b aria-hidden="true" data-testid={format!("{}-value", self.test_id)}>{ self.value }</b>
             </label>

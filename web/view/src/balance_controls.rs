@@ -1,6 +1,8 @@
 //! The controls beside the picture of load balancing, as inputs to the running system.
 
 use crate::frame::Frame;
+use switchyard_api::dist::Arrivals;
+use switchyard_api::scenario::model::ArrivalProcess;
 use switchyard_api::scenario::{All, Input, Intervention, NodeSpec, Slow, Submit};
 use switchyard_api::view::{Health, WorkerView};
 
@@ -22,8 +24,12 @@ const SLOW_FACTOR: f64 = 0.33;
 /// The current load of a run.
 #[derive(Clone, Copy, Debug, PartialEq)]
 pub struct Load {
-    /// The mean number of arrivals per second, over all sources.
+    /// The mean number of arrivals per second, over the sources that are sending.
     pub rate: f64,
+    /// Whether bursts, a cycle or a table make the rate vary around that mean.
+    pub is_varying: bool,
+    /// Whether any source can still send.
+    pub is_adjustable: bool,
     /// The rate in percent of the one that the scenario gives.
     pub percent: u32,
 }
@@ -32,14 +38,28 @@ impl Load {
     /// Returns the load at `frame`, or `None` if no source has an arrival rate.
     pub fn at(frame: &Frame) -> Option<Self> {
         let session = frame.session();
+        let world = session.world();
+        let mut load = Self { rate: 0.0, is_varying: false, is_adjustable: false, percent: 100 };
         let mut written = 0.0;
-        let mut rate = 0.0;
+        let mut scaled = 0.0;
         for (index, source) in session.model().sources().enumerate() {
-            let own_rate = source.mean_rate().unwrap_or(0.0);
-            written += own_rate;
-            rate += own_rate * f64::from(session.world().load_percent(index)?) / 100.0;
+            let Some(written_rate) = source.mean_rate() else { continue };
+            let rate = written_rate * f64::from(world.load_percent(index)?) / 100.0;
+            written += written_rate;
+            scaled += rate;
+
+            let can_send = world.can_source_send(index);
+            load.is_adjustable |= can_send;
+            if can_send && source.start() <= frame.view.now {
+                load.rate += rate;
+            }
+            load.is_varying |= matches!(
+                source.arrivals()?,
+                ArrivalProcess::Table(_)
+                    | ArrivalProcess::Basic(Arrivals::Bursty { .. } | Arrivals::Diurnal { .. })
+            );
         }
-        (written > 0.0).then(|| Self { rate, percent: (100.0 * rate / written + 0.5) as u32 })
+        (written > 0.0).then(|| Self { percent: (100.0 * scaled / written + 0.5) as u32, ..load })
     }
 
     /// Returns the index of the stop of the slider that is nearest to this load.

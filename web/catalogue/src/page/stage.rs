@@ -4,7 +4,6 @@
 texts! {
     // The stage.
     Stage: "Main view", "主视图";
-    Arrivals: "Arrivals", "到达";
     ControlPlane: "Control plane", "控制平面";
     Workers: "Workers", "工作节点";
     Gateway: "gateway", "网关";

@@ -136,7 +136,8 @@ fn buttons(scene: &Scene, reading: &Reading) -> Html {
 }
 
 fn footer(scene: &Scene, reading: &Reading, notice: Option<String>) -> Html {
-    let hint = if reading.is_asking() {
+    // A button with a label of its own invites the reader already.
+    let hint = if reading.is_asking() && reading.button_label(scene.ui.lang).is_none() {
         Text::StoryHintAsk
     } else if scene.ui.shows_picture(&scene.frame) {
         Text::StoryHintRun

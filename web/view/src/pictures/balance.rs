@@ -10,6 +10,7 @@ pub(super) mod reason;
 pub(super) mod workers;
 mod yard;
 mod train;
+mod flights;
 mod tracks;
 mod worker_box;
 mod entrance;
@@ -21,11 +22,7 @@ mod waits;
 pub(super) mod captions;
 pub(super) mod knob;
 #[cfg(test)]
-mod drawn_yard;
-#[cfg(test)]
 mod tests;
-#[cfg(test)]
-mod sandbox_tests;
 
 use super::metric_reader::{Metric, MetricReader};
 use super::{Canvas, Picture};
@@ -46,7 +43,7 @@ pub const PICTURE: Picture = Picture {
 };
 
 fn draw(svg: &mut SvgBuilder, canvas: &Canvas) -> f64 {
-    // A story that has not revealed everything yet shows neither the ghost nor the waits.
+    // A story that has not revealed everything yet does not show the waits.
     if canvas.interaction.hidden.contains(super::Parts::LOGS) {
         return draw_main_part(svg, canvas);
     }
@@ -73,7 +70,7 @@ fn draw_main_part(svg: &mut SvgBuilder, canvas: &Canvas) -> f64 {
 /// Draws the parts from the bottom layer to the top one.
 fn draw_yard(svg: &mut SvgBuilder, canvas: &Canvas, yard: &Yard, recent: &RecentPicks) {
     let trains = train::of_workers(canvas.frame, yard);
-    let flights = routes::flights(canvas, yard, recent);
+    let flights = flights::of_recent_tasks(canvas, yard, recent);
     let decision = routes::shown_decision(canvas, recent);
 
     tracks::draw_beds(svg, yard);

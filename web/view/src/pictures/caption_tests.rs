@@ -4,7 +4,7 @@
 mod claims;
 
 use super::test_support::player;
-use super::{PacedCaption, Picture, Stage};
+use super::{Contrast, PacedCaption, Picture, Stage};
 use crate::player::Player;
 use crate::text::Lang;
 use crate::wording::caption::StageCaption;
@@ -27,9 +27,7 @@ fn every_caption_agrees_with_its_frame_and_can_be_read() {
     let mut failures = Vec::new();
     let mut frame_count = 0;
     let mut wrong_count = 0;
-    let mut keys: Vec<_> = builtin::ALL_SCENARIOS.iter().map(|(key, _)| *key).collect();
-    keys.retain(|key| player(key).picture_kind() != switchyard_api::subject::PictureKind::Balance);
-    for key in keys {
+    for (key, _) in builtin::ALL_SCENARIOS.iter() {
         let mut errors = Vec::new();
         let mut flicker = FlickerMeter::default();
         play(key, seconds, |stage, shown| {
@@ -59,6 +57,9 @@ fn play(key: &str, seconds: u64, mut visit: impl FnMut(&Stage, &StageCaption)) {
     let mut player = player(key);
     let (adapts_speed, timeline_grows, is_presenting) = (true, false, false);
     player.set_playback_options(adapts_speed, timeline_grows, is_presenting);
+    player.set_ghost_enabled(true);
+    player.set_lookahead_enabled(true);
+    player.set_default_baseline(|config| Contrast::for_builtin(key)?.apply_to(config));
     // Playback speeds up between the highlights, which the lookahead finds.
     player.frame_after_lookahead();
 

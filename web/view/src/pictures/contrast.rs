@@ -150,8 +150,14 @@ mod tests {
         for (key, _) in contrasts(false) {
             let (mut player, comparison) = open(key);
             for size in SIZES {
-                let drawn = draw(&player.frame(), &comparison, size);
-                assert!(!drawn.items_with_prefix("baseline-").is_empty(), "{key}, {size:?}");
+                let frame = player.frame();
+                let drawn = draw(&frame, &comparison, size);
+                let has_both = if frame.ghost.is_some() {
+                    drawn.texts.iter().any(|(text, ..)| text.starts_with("Total wait"))
+                } else {
+                    !drawn.items_with_prefix("baseline-").is_empty()
+                };
+                assert!(has_both, "{key}, {size:?}");
                 assert_eq!(drawn.layout_errors(size), [""; 0], "{key}, {size:?}");
             }
         }
@@ -186,7 +192,9 @@ mod tests {
             assert_eq!(own.amount > other.amount, is_worse, "{key}");
             comparison.results = run.key_results(&baseline, Lang::En);
             let mut after = draw(&frame, &comparison, DESKTOP_SIZE);
-            after.texts.retain(|(text, ..)| !comparison.results.contains(text));
+            after
+                .texts
+                .retain(|(text, ..)| !comparison.results.iter().any(|it| text.ends_with(it)));
             assert_eq!((after.items, after.texts), (before.items, before.texts), "{key}");
             for size in SIZES {
                 assert_eq!(draw(&frame, &comparison, size).layout_errors(size), [""; 0], "{key}");
@@ -207,18 +215,18 @@ mod tests {
     }
 
     #[test]
-    fn compared_histograms_cover_the_same_period() {
+    fn compared_totals_cover_the_same_period() {
         let (mut player, comparison) = open("two-choices");
         let original = player.frame().session().config().scenario.clone();
         let random = original.with(&[("policies.balance", "random")]).unwrap();
         let at = Time(7_000_000);
         player.seek(at);
         let drawn = draw(&player.frame(), &comparison, DESKTOP_SIZE);
-        for (key, scenario) in [("mean", original), ("baseline-mean", random)] {
+        for (key, scenario) in [("total", original), ("ghost-total", random)] {
             let mut alone = Player::new(scenario).unwrap();
             alone.seek(at);
             let alone = RenderedPicture::render(&alone.frame(), Lang::En, DESKTOP_SIZE);
-            assert_eq!(drawn.texts_of(key), [alone.texts_of("mean")[0]]);
+            assert_eq!(drawn.texts_of(key), [alone.texts_of("total")[0]]);
         }
     }
 }

@@ -282,6 +282,8 @@ impl Reading {
             Progress::Telling | Progress::Branched => player.set_playing(false),
             Progress::Playing | Progress::Stranded => {}
         }
+        // The captions must not speak of a ghost that the story has yet to introduce.
+        player.set_ghost_enabled(!self.hidden().contains(Parts::LOGS));
     }
 
     fn is_on_branch(&self) -> bool {

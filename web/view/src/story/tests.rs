@@ -113,6 +113,7 @@ fn the_exact_stories_have_the_runs_that_they_were_written_for() {
     let expected = [
         ("zab", 24766),
         ("vr", 16261),
+        ("scheduling", 62198),
         ("figure-8", 44926),
         ("paxos-duel", 52636),
         ("lying-disk", 48386),

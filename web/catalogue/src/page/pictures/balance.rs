@@ -15,7 +15,7 @@ texts! {
     BalanceWaits: "waits", "等待";
     BalanceRuns: "runs", "运行";
     BalanceOmitted: "Not shown: {0} workers, {1} waiting", "另有 {0} 个节点未画出，{1} 个任务排队";
-    BalanceLongestQueue: "longest queue: {0}", "最长时排队 {0} 个";
+    BalanceLongestQueue: "longest queue: {0}", "队列最长时有 {0} 个任务";
     BalanceLatency: "Latency", "延迟";
     BalanceLatencySummary: "Latency: mean {0}, p99 {1}", "延迟：均值 {0}，p99 {1}";
     BalanceCentral: "Central queue: {0}", "中央队列：{0}";
@@ -57,7 +57,7 @@ texts! {
     BalanceGreyResult: "Grey: {0}", "灰色：{0}";
     BalanceChartTop: "0 to {0}", "0 到 {0}";
     BalanceTotalsInLine: "Total wait: {0}, against {1} in grey", "总等待时间 {0}，灰色对照为 {1}";
-    BalanceLongestAgainst: "Longest wait now: {0}, against {1}", "此刻最久已等 {0}，对照为 {1}";
+    BalanceLongestAgainst: "Longest wait now: {0}, against {1}", "当前最长等待 {0}，对照为 {1}";
     BalanceFailedAgainst: "Failed: {0}, against {1}", "失败 {0} 个，对照为 {1} 个";
     BalanceGhostHint: "Pick another policy. This one then runs on in grey, with the same tasks.", "换一个策略试试：原来的策略会以灰色继续运行，处理同样的任务。";
     BalanceNamedGhost: "the grey run ({0})", "灰色对照（{0}）";
@@ -66,18 +66,19 @@ texts! {
     BalanceWaitedLess: "Tasks have waited {0} % less than in {1}.", "任务的等待时间比{1}少 {0}%。";
     BalanceWaitedLonger: "This is worse: in all, tasks have waited {0} longer than in {1}.", "这样更差：任务总共比{1}多等了 {0}。";
     BalanceWaitedAlike: "It makes no difference so far: tasks have waited about as long as in {0}.", "目前没有差别：任务的等待时间与{0}相当。";
-    BalanceFailures: "Failures so far: {0}, against {1} in {2}.", "迄今失败 {0} 个，{2}为 {1} 个。";
+    BalanceFailures: "Failures: {0}, against {1} in {2}.", "失败 {0} 个，{2}为 {1} 个。";
     BalanceCannotInterrupt: "Shortest job first cannot interrupt a long task that has started.", "最短作业优先不能打断已经开始的长任务。";
 
     // The controls.
     BalanceLoad: "Load", "负载";
+    BalanceMeanLoad: "Mean load", "平均负载";
     BalanceLoadValue: "{0} a second", "每秒 {0} 个";
     BalanceQueues: "Queues", "队列";
     BalanceMorePolicies: "More", "更多";
-    BalanceSendBurst: "Send a burst", "突发一批任务";
+    BalanceSendBurst: "Send a burst", "发送一批任务";
     BalanceSlowWorker: "Slow a worker", "让节点变慢";
     BalanceRepairAll: "Repair all", "全部修复";
-    BalanceClickHint: "Click a worker to crash it, or a task to follow it.", "点击节点可让它宕机，点击任务可查看它。";
+    BalanceClickHint: "Click a worker for a crash and other faults.", "点击节点，可以让它宕机或出现其他故障。";
     BalanceControls: "Controls of the running system", "运行中系统的控制项";
 
     // Explanations of a routing decision. The placeholders are the task, the worker, its score,
@@ -101,8 +102,7 @@ texts! {
 
     // The current status and the final result.
     BalanceRule: "Balancer: {0}. Workers: {1}.", "负载均衡算法：{0}。工作节点：{1} 个。";
-    BalanceNowErrors: "The workers now answer {0} % of the requests with an error.", "工作节点现在对 {0}% 的请求返回错误。";
-    BalanceAtTime: "At {0}: {1}", "{0} 时：{1}";
+    BalanceErrorsBegan: "the workers began to answer {0} % of the requests with an error.", "工作节点开始对 {0}% 的请求返回错误。";
     BalanceTryLooking: "This balancer does not look at the queues, so try least connections.", "这个算法不看队列的长短，试试最少连接。";
     BalanceNowQueued: "Waiting tasks: {0}. Idle workers: {1} of {2}.", "{0} 个任务在排队；{2} 个节点中 {1} 个空闲。";
     BalanceNowSlow: "{0} runs at {1} % of its speed, and its queue is {2}.", "{0} 只有正常速度的 {1}%，排队 {2} 个。";

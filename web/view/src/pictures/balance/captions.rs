@@ -8,11 +8,12 @@ use super::waits::{format_total, policy_names};
 use super::workers::{has_left, is_ejected, unavailable_reason, visible_workers, worker_label};
 use crate::follow::unfinished::stranded_tasks;
 use crate::frame::{Frame, Ghost};
-use crate::numbers::{format_percent, format_seconds, format_time};
+use crate::numbers::{format_percent, format_seconds};
 use crate::text::{Lang, Text};
 use crate::wording::caption::StageCaption;
+use crate::wording::fill_text;
+use crate::wording::past::{dated, past_sentence};
 use crate::wording::unfinished_work::unfinished_sentence;
-use crate::wording::{event_headline, fill_text};
 use switchyard_api::progress::Cause;
 use switchyard_api::scenario::Binding;
 use switchyard_api::trace::{Event, EventKind, ReconfiguredPart, ResilienceEvent};
@@ -63,7 +64,7 @@ pub fn describe(frame: &Frame, lang: Lang) -> Vec<String> {
     }
     if let Some(pick) = recent.picks.first() {
         let sentence = PickExplanation::new(frame, lang, pick).sentence;
-        lines.push(fill_text(lang, Text::BalanceAtTime, &[&format_time(pick.at), &sentence]));
+        lines.push(dated(lang, pick.at, &sentence));
     }
     if frame.view.metrics.all.tasks > 0 {
         lines.push(latency_text(frame, lang));
@@ -173,8 +174,7 @@ fn recent_event_text(frame: &Frame, lang: Lang, recent: &RecentPicks) -> Option<
     if !is_fresh || !is_told {
         return None;
     }
-    let sentence = event_sentence(frame, lang, event);
-    Some(fill_text(lang, Text::BalanceAtTime, &[&format_time(event.at), &sentence]))
+    Some(dated(lang, event.at, &event_sentence(frame, lang, event)))
 }
 
 fn event_sentence(frame: &Frame, lang: Lang, event: &Event) -> String {
@@ -184,9 +184,12 @@ fn event_sentence(frame: &Frame, lang: Lang, event: &Event) -> String {
             if **incident == (ResilienceEvent::Reconfigured { part: ReconfiguredPart::Errors })
                 && resilience.errors.nodes.is_empty() =>
         {
-            lang.translate_with(Text::BalanceNowErrors, &[&format_percent(resilience.errors.rate)])
+            lang.translate_with(
+                Text::BalanceErrorsBegan,
+                &[&format_percent(resilience.errors.rate)],
+            )
         }
-        _ => event_headline(frame, lang, event),
+        _ => past_sentence(frame, lang, event),
     }
 }
 

@@ -1,11 +1,14 @@
+mod drawn_yard;
+mod sandbox;
+
 use super::PICTURE;
-use super::drawn_yard::DrawnYard;
 use crate::frame::Frame;
 use crate::pictures::test_support::{
     DESKTOP_SIZE, RenderedPicture, assert_picture_invariants, for_each_frame, player,
 };
 use crate::player::Player;
 use crate::text::Lang;
+use drawn_yard::DrawnYard;
 use switchyard_api::builtin;
 use switchyard_api::clock::{MICROS_PER_SECOND, Time};
 use switchyard_api::ids::NodeId;
@@ -154,7 +157,7 @@ fn central_queue_counts_all_waiting_tasks() {
 #[test]
 fn worker_faults_appear_in_picture_and_caption() {
     for (scenario, seconds, drawn, caption) in [
-        ("slow-node", 60, "speed 0.2×", "w4 runs at 20 % of its speed"),
+        ("slow-node", 60, "0.2×", "w4 runs at 20 % of its speed"),
         ("grey-node", 15, "ejected", "Ejected: w2."),
         ("region-failover", 110, "2 of 5 workers up", "Down: east1, east2 and east3."),
     ] {

@@ -1,6 +1,6 @@
 //! Draws the tracks: their beds, the bars of the tasks, the ghost's bars and the workers.
 
-use super::routes::Flight;
+use super::flights::Flight;
 use super::train::{self, Bar, BarState, Train};
 use super::worker_box;
 use super::yard::Yard;
@@ -21,6 +21,8 @@ pub const WAITING: Colour = Colour::Waiting;
 pub const GHOST: Colour = Colour::StrongLine;
 /// The height from which a bar has a clock or a label, and can be clicked.
 const DETAILED_HEIGHT: f64 = 16.0;
+/// The width at the end of a lane that is kept for the count of the tasks that are left out.
+const OVERFLOW_WIDTH: f64 = 56.0;
 
 /// The strip along which the bars of a train lie.
 #[derive(Clone, Copy)]
@@ -41,7 +43,12 @@ impl Lane {
 
     /// Returns the area of `bar`, cut off at the end of the lane.
     pub fn area_of(self, bar: &Bar) -> Area {
-        let [head, tail] = [bar.start, bar.end()].map(|seconds| self.x(seconds));
+        self.area_up_to(bar, f64::INFINITY)
+    }
+
+    /// Returns the part of the area of `bar` that is within this many `seconds` of the head.
+    fn area_up_to(self, bar: &Bar, seconds: f64) -> Area {
+        let [head, tail] = [bar.start, bar.end()].map(|end| self.x(end.min(seconds)));
         let [row, rows] = bar.row;
         let height = self.area.height / rows as f64;
         Area::new(head.min(tail), self.area.y + height * row as f64, (head - tail).abs(), height)
@@ -90,13 +97,9 @@ pub fn draw(
         let [lane, ghost_lane] = lanes(yard, index);
         svg.with_parent(test_group(&format!("track-{}", worker.id.0)), |svg| {
             draw_train(svg, canvas, lane, train, yard.span, flights);
-            if canvas.frame.view.over && train.bars.is_empty() {
-                draw_longest_queue(
-                    svg,
-                    canvas,
-                    lane,
-                    canvas.frame.timeline.longest_queue(worker.id),
-                );
+            if canvas.frame.view.over {
+                let length = canvas.frame.timeline.longest_queue(worker.id);
+                draw_longest_queue(svg, canvas, lane, train, length);
             }
         });
         if let Some(ghost_trains) = &ghost_trains {
@@ -118,6 +121,10 @@ pub fn draw_train(
     flights: &[Flight],
 ) {
     let world = canvas.frame.world();
+    let has_overflow = train.overflow > 0 || train.length * lane.scale > lane.area.width;
+    // The count of the tasks that are left out may cover this part of the lane.
+    let detailed_seconds =
+        if has_overflow { (lane.area.width - OVERFLOW_WIDTH) / lane.scale } else { f64::INFINITY };
     for bar in &train.bars {
         let area = lane.area_of(bar);
         let waited = world.queueing_time(bar.task);
@@ -133,14 +140,14 @@ pub fn draw_train(
         let label = describe_bar(canvas, bar);
         clickable_group(svg, ClickAction::Task(bar.task), &label, |svg| {
             draw_body(svg, canvas, bar, area, age, opacity);
+            let uncovered = lane.area_up_to(bar, detailed_seconds);
             if flight.is_none() && area.height >= DETAILED_HEIGHT {
-                draw_details(svg, canvas, bar, area, age);
+                draw_details(svg, canvas, bar, uncovered, age);
             }
         });
     }
 
-    let is_cut_off = train.length * lane.scale > lane.area.width;
-    if train.overflow > 0 || is_cut_off {
+    if has_overflow {
         draw_overflow(svg, canvas, lane, train);
     }
 }
@@ -267,14 +274,20 @@ fn draw_overflow(svg: &mut SvgBuilder, canvas: &Canvas, lane: Lane, train: &Trai
     });
 }
 
-/// Notes the longest queue that an empty track has had. A task passes through the queue even if it
-/// starts at once, so a length of 1 does not count.
-fn draw_longest_queue(svg: &mut SvgBuilder, canvas: &Canvas, lane: Lane, length: usize) {
-    if length > 1 {
-        let text = canvas.translate_with(Text::BalanceLongestQueue, &[&length.to_string()]);
-        let style = TextStyle::new(11.0, Colour::MutedText).right_aligned();
-        let at = (lane.area.right() - 8.0, lane.area.middle().1 + 4.0);
-        svg.haloed_text(at, style, Colour::StageBackground, &text);
+/// Notes the longest queue that a track has had, if there is room behind its `train`. A task passes
+/// through the queue even if it starts at once, so a length of 1 does not count.
+fn draw_longest_queue(
+    svg: &mut SvgBuilder,
+    canvas: &Canvas,
+    lane: Lane,
+    train: &Train,
+    length: usize,
+) {
+    let text = canvas.translate_with(Text::BalanceLongestQueue, &[&length.to_string()]);
+    let style = TextStyle::new(11.0, Colour::MutedText);
+    let x = lane.area.x + 48.0;
+    if length > 1 && train.overflow == 0 && x + text_width(style, &text) < lane.x(train.length) {
+        svg.haloed_text((x, lane.area.middle().1 + 4.0), style, Colour::StageBackground, &text);
     }
 }
 

@@ -11,9 +11,10 @@ use crate::drawing::{
     strip_parenthetical, text_width, title_style,
 };
 use crate::frame::{Frame, Ghost, Totals};
-use crate::numbers::{format_decimal, format_seconds, format_trimmed};
+use crate::numbers::{format_decimal, format_trimmed};
 use crate::pictures::Canvas;
 use crate::pictures::canvas::{keyed_group, test_group};
+use crate::pictures::gantt_helpers::duration_label;
 use crate::text::{Lang, Text, policy_name_by_key};
 use crate::ticks;
 use std::fmt::Write as _;
@@ -31,7 +32,7 @@ const STEP_WIDTH: f64 = 3.0;
 
 /// Draws as much of the card as fits into `area`.
 pub fn draw(svg: &mut SvgBuilder, canvas: &Canvas, recent: &RecentPicks, area: Area) {
-    let ghost = if canvas.other_run.is_some() { None } else { canvas.frame.ghost.as_ref() };
+    let ghost = super::yard::drawn_ghost(canvas);
     svg.with_parent(test_group("waits"), |svg| {
         if area.height < CARD_HEIGHT_MIN {
             return draw_line(svg, canvas, ghost, area);
@@ -221,7 +222,7 @@ fn draw_chart(svg: &mut SvgBuilder, canvas: &Canvas, ghost: Option<&Ghost>, area
     let y = plot.bottom() + 14.0;
     let label_style = TextStyle::new(11.0, Colour::MutedText);
     svg.text(plot.x, y, label_style, "0 s");
-    svg.text(plot.right(), y, label_style.right_aligned(), &format_seconds(end.as_secs_f64()));
+    svg.text(plot.right(), y, label_style.right_aligned(), &duration_label(end.since(Time::ZERO)));
 
     svg.path(&area_path(&other, scale), Style::fill(GHOST).fill_opacity(0.45));
     svg.path(&area_path(&own, scale), waiting_style(WAITING, 0.5));

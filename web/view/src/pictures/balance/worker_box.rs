@@ -25,7 +25,7 @@ pub fn draw(svg: &mut SvgBuilder, canvas: &Canvas, yard: &Yard, index: usize) {
     let worker = yard.workers[index];
     let bed = yard.bed(index);
     let area = Area::new(0.0, 0.0, yard.box_width, bed.height);
-    let has_fault = worker.health == Health::Slow
+    let has_fault = matches!(worker.health, Health::Slow | Health::Crashed)
         || !worker.cordoned && unavailable_reason(canvas.frame, worker).is_some();
     let style = match worker.running.first() {
         _ if has_fault => Style::fill(Colour::BadTint).with_outline(Colour::Bad, 1.5),
@@ -53,7 +53,12 @@ fn draw_two_lines(svg: &mut SvgBuilder, canvas: &Canvas, worker: &WorkerView, ar
     let width = area.width - left - 3.0;
 
     let note_style = |note: &Note| TextStyle::new(if has_gear { 12.0 } else { 11.0 }, note.colour);
-    let notes = notes(canvas, worker);
+    let mut notes = notes(canvas, worker);
+    // This word takes turns with "idle", so that the name stays in place.
+    if !worker.running.is_empty() {
+        let texts = [canvas.translate(Text::WorkerBusy).to_owned(), String::new()];
+        notes.push(Note { colour: Colour::MutedText, texts });
+    }
     let line_count = ((area.height - 18.0) / 14.0) as usize;
     let mut lines = Vec::new();
     for note in &notes {
@@ -65,9 +70,7 @@ fn draw_two_lines(svg: &mut SvgBuilder, canvas: &Canvas, worker: &WorkerView, ar
         }
     }
 
-    // The word "idle" comes and goes, and must not move the name.
-    let reserved_lines = lines.len().max(1) as f64;
-    let top = y + 4.5 - 7.0 * reserved_lines;
+    let top = y + 4.5 - 7.0 * lines.len() as f64;
     draw_label(svg, (left, top), TextStyle::new(13.0, Colour::Text).bold(), width, &worker.name);
     for (line, (style, text)) in lines.into_iter().enumerate() {
         svg.text(left, top + 14.0 * (line + 1) as f64, style, text);
@@ -105,7 +108,7 @@ fn draw_gear(svg: &mut SvgBuilder, canvas: &Canvas, worker: &WorkerView, (x, y):
         worker.running.first().map_or(Colour::StrongLine, |it| Colour::for_class(it.class.0));
     let is_turning = !worker.running.is_empty()
         && worker.health != Health::Paused
-        && super::routes::has_motion(canvas);
+        && super::flights::has_motion(canvas);
     let teeth_passed = if is_turning {
         frame.view.now.as_secs_f64() * worker.speed * TEETH_PER_SECOND
     } else {

@@ -64,8 +64,10 @@ pub fn worker_label(frame: &Frame, lang: Lang, worker: &WorkerView) -> String {
     )
 }
 
-/// Returns whether `worker` has left the picture: it was removed, or it was drained and is empty.
+/// Returns whether `worker` has left the picture: it was removed, or it was drained and is empty. A
+/// crashed worker stays, because tasks may be stuck on it.
 pub fn has_left(worker: &WorkerView) -> bool {
-    let is_empty = worker.running.is_empty() && worker.queue.length == 0;
+    let is_empty =
+        worker.running.is_empty() && worker.queue.length == 0 && worker.health != Health::Crashed;
     worker.health == Health::Removed || worker.cordoned && is_empty
 }

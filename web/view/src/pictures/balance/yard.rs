@@ -77,24 +77,24 @@ struct Division {
 }
 
 impl<'a> Yard<'a> {
-    /// Lays out the balancer and the tracks without a ghost.
+    /// Lays out the balancer and the tracks alone.
     pub fn alone(canvas: &Canvas<'a>) -> Self {
+        let ghost = drawn_ghost(canvas);
         if canvas.is_narrow() {
-            return Self::new(canvas, None, divide_ladder(canvas.area));
+            return Self::new(canvas, ghost, divide_ladder(canvas.area));
         }
 
-        let share = if has_long_feed(canvas.frame, None) { 0.42 } else { 0.24 };
+        let share = if has_long_feed(canvas.frame, ghost) { 0.42 } else { 0.24 };
         let (left, rows) = split_columns(canvas.area, share);
         let mut yard =
-            Self::new(canvas, None, Division { rows, switch: None, map: None, waits: None });
+            Self::new(canvas, ghost, Division { rows, switch: None, map: None, waits: None });
         yard.switch = Some(switch_in(left, yard.tracks.middle().1));
         yard
     }
 
     /// Lays out the whole picture.
     pub fn with_waits(canvas: &Canvas<'a>, has_map: bool) -> Self {
-        // The runs of a race stand side by side already.
-        let ghost = if canvas.other_run.is_some() { None } else { canvas.frame.ghost.as_ref() };
+        let ghost = drawn_ghost(canvas);
         let division = if canvas.is_narrow() {
             divide_narrow(canvas, has_map)
         } else {
@@ -177,6 +177,11 @@ impl<'a> Yard<'a> {
     pub fn rail_y(&self, index: usize) -> f64 {
         self.lanes(index).0.middle().1
     }
+}
+
+/// Returns the frame's ghost, unless the picture is one of a race, whose runs stand side by side.
+pub fn drawn_ghost<'a>(canvas: &Canvas<'a>) -> Option<&'a Ghost> {
+    if canvas.other_run.is_some() { None } else { canvas.frame.ghost.as_ref() }
 }
 
 /// Returns whether the picture draws the balancer, which a story may leave out.

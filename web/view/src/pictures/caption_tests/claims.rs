@@ -84,6 +84,17 @@ const CLAIMS: &[(&str, Claim)] = &[
         let longest = frame.view.workers.iter().map(|worker| worker.queue.length).max();
         worker(frame, words[0]).map(|worker| worker.queue.length) == longest
     }),
+    ("Waiting tasks: * Idle", |frame, words| is(words[0], queued_count(frame))),
+    ("in the central queue: *", |frame, words| is(words[0], frame.view.central.length as u64)),
+    ("Idle workers: * of", |frame, words| {
+        let idle = frame.view.workers.iter().filter(|worker| worker.running.is_empty());
+        words[0].parse().is_ok_and(|count: usize| count <= idle.count())
+    }),
+    ("* runs at * % of its speed and its queue is *", |frame, words| {
+        worker(frame, words[0])
+            .is_some_and(|it| it.health == Health::Slow && is(words[2], it.queue.length as u64))
+    }),
+    ("Down: *", |frame, words| health(frame, words[0]) == Some(Health::Crashed)),
     ("* is down", |frame, words| {
         let is_suspected = worker(frame, words[0]).is_some_and(|worker| worker.suspected);
         is_suspected || health(frame, words[0]).is_none_or(|health| health == Health::Crashed)

@@ -27,15 +27,19 @@ fn assignments(frame: &Frame, first: u64) -> Vec<(NodeId, u32)> {
 #[test]
 fn each_sentence_describes_its_frame() {
     let mut reader = Reader::new(builtin(SCHEDULING_STORY));
-    reader.player.set_ghost_enabled(true);
     let next_frame = |reader: &mut Reader| {
         reader.next();
+        reader.animate();
         reader.player.frame_after_catch_up()
     };
 
     assert_eq!(tasks(&reader.player.frame()), [[1, 0], [0, 0], [0, 0], [0, 0]]);
     assert!(tasks(&next_frame(&mut reader))[0][1] >= 2);
-    assert!(tasks(&next_frame(&mut reader)).iter().all(|[_, waiting]| *waiting == 0));
+    let shared = tasks(&next_frame(&mut reader));
+    assert!(
+        shared.iter().all(|[_, waiting]| *waiting == 0) && shared.contains(&[1, 0]),
+        "{shared:?}"
+    );
 
     let blind = next_frame(&mut reader);
     assert_eq!(tasks(&blind)[1..3], [[0, 0], [1, 2]]);
@@ -43,6 +47,7 @@ fn each_sentence_describes_its_frame() {
     assert_eq!(reader.reading.button_label(Lang::En), Some("Make the balancer look"));
 
     let looking = next_frame(&mut reader);
+    assert!(looking.ghost.is_none());
     let chosen = assignments(&looking, blind.view.next.0);
     assert!(chosen.len() > 4 && chosen.iter().all(|(node, _)| *node != NodeId(2)), "{chosen:?}");
 

@@ -16,7 +16,7 @@ use switchyard_api::ids::TaskId;
 use switchyard_api::link::RunLink;
 use switchyard_api::policy::Policy;
 use switchyard_api::rng::Rng;
-use switchyard_api::scenario::Input;
+use switchyard_api::scenario::{Input, RunConfig};
 use switchyard_api::script::{Role, Script};
 use switchyard_api::session::Session;
 use switchyard_api::trace::EventKind;
@@ -166,7 +166,7 @@ fn assert_drawn_lengths(frame: &Frame, context: &str) {
         let track = format!("track-{node}");
         let Some(work) = remaining_work(frame, node) else { continue };
         if drawn.group(&track).is_none() {
-            assert_eq!(work, [], "{context}: {track} is hidden");
+            assert!(work.is_empty(), "{context}: {track} is hidden");
             continue;
         }
 
@@ -290,7 +290,9 @@ fn the_tasks_of_a_crashed_worker_stay_on_its_track_until_the_balancer_notices() 
     let view = player.view();
     let worker = view.workers.iter().max_by_key(|worker| worker.queue.length).unwrap();
     let track = format!("track-{}", worker.id.0);
-    act(&mut player, &format!("crash: {}", worker.name));
+    for action in ["crash", "drain"] {
+        act(&mut player, &format!("{action}: {}", worker.name));
+    }
 
     let frame = wait(&mut player, 0);
     assert_eq!(DrawnYard::new(&frame, DESKTOP_SIZE).bars(&track).len(), worker.queue.length + 1);
@@ -420,4 +422,26 @@ fn a_scripted_balancer_has_round_robin_as_its_ghost() {
     expected.seek(frame.view.now);
     let ghost = &frame.ghost.as_ref().unwrap().frame;
     assert!(ghost.session().fingerprint() == expected.session().borrow().fingerprint());
+}
+
+#[test]
+fn the_load_counts_only_the_sources_that_are_sending() {
+    let text = "{version: 1, until: 30s, nodes: [{count: 2}], workload: [
+        {arrivals: {poisson: {rate: 3}}, service: {fixed: 1ms}, end: 10s},
+        {arrivals: {deterministic: {every: 500ms}}, service: {fixed: 1ms}, start: 5s, limit: 20}]}";
+    let mut player = Player::new(RunConfig::parse(text).unwrap()).unwrap();
+    for expected in [(3.0, true), (5.0, true), (2.0, true), (0.0, false)] {
+        let load = Load::at(&wait(&mut player, 4_000)).unwrap();
+        assert_eq!((load.rate, load.is_adjustable), expected);
+    }
+}
+
+#[test]
+fn a_figure_of_the_main_part_keeps_the_ghost() {
+    let mut player = sandbox();
+    act(&mut player, "set_balance: least_connections");
+    let frame = wait(&mut player, 5_000);
+    let canvas = Canvas::new(&frame, Lang::En, DESKTOP_SIZE);
+    let drawn = RenderedPicture::draw(PICTURE.main_only_if(true), &canvas);
+    assert!(drawn.texts.iter().any(|(text, ..)| text == "Round robin"));
 }
