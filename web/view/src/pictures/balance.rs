@@ -76,8 +76,8 @@ fn draw_yard(svg: &mut SvgBuilder, canvas: &Canvas, yard: &Yard, recent: &Recent
     tracks::draw_beds(svg, yard);
     routes::draw_routes(svg, yard, &trains, decision);
     tracks::draw(svg, canvas, yard, &trains, &flights);
-    routes::draw_scores(svg, canvas, yard, decision);
     routes::draw_flights(svg, canvas, yard, &trains, &flights);
+    routes::draw_scores(svg, canvas, yard, decision);
     entrance::draw(svg, canvas, yard, decision);
     legend::draw(svg, canvas, yard);
 }

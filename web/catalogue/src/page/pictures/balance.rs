@@ -13,13 +13,15 @@ texts! {
     BalanceTaskStuck: "{0} is stuck on a worker that is down", "{0} 滞留在已宕机的节点上";
     BalanceRuler: "{0} of work", "{0} 的工作量";
     BalanceWaits: "waits", "等待";
+    BalanceWaitsWithClock: "waits; a full clock is {0}", "等待（钟面转满为 {0}）";
+    BalanceWasInterrupted: "interrupted", "被抢占";
     BalanceRuns: "runs", "运行";
     BalanceOmitted: "Not shown: {0} workers, {1} waiting", "另有 {0} 个节点未画出，{1} 个任务排队";
     BalanceLongestQueue: "longest queue: {0}", "队列最长时有 {0} 个任务";
     BalanceLatency: "Latency", "延迟";
     BalanceLatencySummary: "Latency: mean {0}, p99 {1}", "延迟：均值 {0}，p99 {1}";
-    BalanceCentral: "Central queue: {0}", "中央队列：{0}";
-    BalanceActiveTasks: "{0} active", "已有 {0} 个";
+    BalanceCentral: "Central queue", "中央队列";
+    BalanceActiveTasks: "had {0}", "当时有 {0} 个";
     BalancePerWeight: "load {0}", "负载 {0}";
     BalanceCredit: "credit {0}", "积分 {0}";
     BalanceWeight: "weight {0}", "权重 {0}";

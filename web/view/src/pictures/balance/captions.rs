@@ -55,10 +55,10 @@ pub fn describe(frame: &Frame, lang: Lang) -> Vec<String> {
     let mut lines = vec![policy_text(frame, lang), queue_text(frame, lang)];
     lines.extend(trouble_text(frame, lang, &recent));
     if let Some(ghost) = &frame.ghost {
-        let [own, other] = ghost.totals(frame).map(|totals| format_total(totals.waited));
+        let [played, other] = ghost.totals(frame).map(|totals| format_total(totals.waited));
         lines.push(verdict(frame, ghost, lang));
         lines.push(
-            fill_text(lang, Text::BalanceTotalsInLine, &[&own, &other])
+            fill_text(lang, Text::BalanceTotalsInLine, &[&played, &other])
                 + lang.translate(Text::FullStop),
         );
     }
@@ -92,13 +92,13 @@ fn verdict(frame: &Frame, ghost: &Ghost, lang: Lang) -> String {
         return fill_text(lang, Text::BalanceGhostBegins, &[&grey]);
     }
 
-    let [own, other] = ghost.totals(frame);
-    if own.failed != other.failed {
-        return fill_text(lang, Text::BalanceFailures, &[&own.failed, &other.failed, &grey]);
+    let [played, other] = ghost.totals(frame);
+    if played.failed != other.failed {
+        return fill_text(lang, Text::BalanceFailures, &[&played.failed, &other.failed, &grey]);
     }
-    let difference = own.waited - other.waited;
+    let difference = played.waited - other.waited;
     let is_alike = difference.abs() <= NOTABLE_SHARE * other.waited
-        || format_total(own.waited) == format_total(other.waited);
+        || format_total(played.waited) == format_total(other.waited);
     if is_alike {
         fill_text(lang, Text::BalanceWaitedAlike, &[&grey])
     } else if difference < 0.0 {

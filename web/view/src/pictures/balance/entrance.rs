@@ -5,11 +5,11 @@ use super::reason::balancer_name;
 use super::recent::Pick;
 use super::routes::draw_disc;
 use super::tracks::{Lane, bed_style, draw_ghost_train, draw_train};
-use super::train::{Room, Train};
+use super::train::{Limits, Train};
 use super::yard::{Switch, Yard, has_central_track, shows_balancer};
 use crate::drawing::{draw_label, small_style, strip_parenthetical, text_width};
 use crate::pictures::Canvas;
-use crate::pictures::canvas::{keyed_group, test_group};
+use crate::pictures::canvas::test_group;
 use crate::text::{Text, policy_name};
 use switchyard_api::balance::Balance;
 use switchyard_api::policy::Family as _;
@@ -87,26 +87,26 @@ fn draw_central(svg: &mut SvgBuilder, canvas: &Canvas, yard: &Yard, switch: Swit
     let ghost_height = if yard.ghost.is_some() { inner.height * 0.26 } else { 0.0 };
     let areas: [Area; 2] = inner.split_top(inner.height - ghost_height, 1.0).into();
     let [lane, ghost_lane] = areas.map(|area| Lane { area, scale: yard.scale(), is_reversed });
-    let room = Room { span: inner.width / yard.scale(), bars_max: CENTRAL_BARS_MAX };
+    let limits = Limits { span: inner.width / yard.scale(), bars_max: CENTRAL_BARS_MAX };
 
     let queue = &canvas.frame.view.central;
-    draw_train(svg, canvas, lane, &Train::of_queue(queue, room), yard.span, &[]);
+    svg.with_parent(test_group("track-central"), |svg| {
+        draw_train(svg, canvas, lane, &Train::of_queue(queue, limits), yard.span, &[]);
+    });
     if let Some(ghost) = yard.ghost {
         svg.with_parent(test_group("ghost-central"), |svg| {
-            draw_ghost_train(svg, ghost_lane, &Train::of_queue(&ghost.frame.view.central, room));
+            draw_ghost_train(svg, ghost_lane, &Train::of_queue(&ghost.frame.view.central, limits));
         });
     }
 
-    let title = canvas.translate_with(Text::BalanceCentral, &[&queue.length.to_string()]);
+    let title = canvas.translate(Text::BalanceCentral);
     let style = small_style().bold();
     let at = if is_reversed {
-        (bed.right() - text_width(style, &title), bed.y - 5.0)
+        (bed.right() - text_width(style, title), bed.y - 5.0)
     } else {
         (bed.x + 1.0, y - switch.radius - 7.0)
     };
-    keyed_group(svg, "central", (0.0, 0.0), |svg| {
-        draw_label(svg, at, style, bed.width - 60.0, &title);
-    });
+    draw_label(svg, at, style, bed.width - 60.0, title);
 }
 
 /// Draws the balancer as a disc with an arrow.

@@ -12,6 +12,8 @@ use switchyard_diagram::svg::{Area, Colour, Style, SvgBuilder};
 
 const SAMPLE_WIDTH: f64 = 22.0;
 const SPACING: f64 = 14.0;
+/// The width from which the legend has room to explain the clock.
+const WIDE_LEGEND: f64 = 720.0;
 const CLASSES_MAX: usize = 8;
 
 /// The symbol in front of an entry's text.
@@ -22,6 +24,7 @@ enum Sample {
     Ghost,
     Waiting,
     Running,
+    Interrupted,
     Class(ClassId),
 }
 
@@ -63,12 +66,21 @@ fn entries(canvas: &Canvas, yard: &Yard) -> Vec<(Sample, String)> {
         let [_, name] = super::waits::run_names(canvas, ghost);
         entries.push((Sample::Ghost, name));
     }
-    entries.push((Sample::Waiting, canvas.translate(Text::BalanceWaits).to_owned()));
+    let has_classes = canvas.frame.view.classes.len() > 1;
+    let waits = if yard.is_roomy() && yard.legend.width >= WIDE_LEGEND && !has_classes {
+        canvas.translate_with(Text::BalanceWaitsWithClock, &[&format_seconds(yard.span / 2.0)])
+    } else {
+        canvas.translate(Text::BalanceWaits).to_owned()
+    };
+    entries.push((Sample::Waiting, waits));
     entries.push((Sample::Running, canvas.translate(Text::BalanceRuns).to_owned()));
+    if canvas.frame.view.tally.preempted > 0 {
+        entries
+            .push((Sample::Interrupted, canvas.translate(Text::BalanceWasInterrupted).to_owned()));
+    }
 
-    let classes = &canvas.frame.view.classes;
-    if classes.len() > 1 {
-        for class in classes.iter().take(CLASSES_MAX) {
+    if has_classes {
+        for class in canvas.frame.view.classes.iter().take(CLASSES_MAX) {
             entries.push((Sample::Class(class.id), canvas.frame.class_name(canvas.lang, class.id)));
         }
     }
@@ -90,6 +102,10 @@ fn draw_sample(svg: &mut SvgBuilder, canvas: &Canvas, sample: Sample, area: Area
         Sample::Waiting => {
             svg.rect(area, 3.0, waiting_style(colour_or_grey(WAITING), 0.4));
             draw_clock(svg, (x, y), 3.6, 0.4);
+        }
+        Sample::Interrupted => {
+            let style = waiting_style(colour_or_grey(WAITING), 0.4);
+            svg.rect(area, 3.0, style.with_outline(colour_or_grey(Colour::for_class(0)), 2.0));
         }
         Sample::Running => svg.rect(area, 3.0, Style::fill(colour_or_grey(Colour::for_class(0)))),
         Sample::Class(class) => {

@@ -60,7 +60,7 @@ pub fn draw_scores(svg: &mut SvgBuilder, canvas: &Canvas, yard: &Yard, decision:
     let Some(pick) = decision else { return };
     let explanation = PickExplanation::new(canvas.frame, canvas.lang, pick);
     let has_long_labels = !canvas.is_narrow() && yard.switch.is_some();
-    let room = if has_long_labels { 84.0 } else { 44.0 };
+    let width_max = if has_long_labels { 84.0 } else { 44.0 };
     let height = (yard.pitch() - 1.0).min(22.0);
 
     for score in &explanation.scores {
@@ -69,7 +69,8 @@ pub fn draw_scores(svg: &mut SvgBuilder, canvas: &Canvas, yard: &Yard, decision:
         let colour = if is_chosen { Colour::TextOnFill } else { Colour::Text };
         let style = TextStyle::new(if height < 18.0 { 11.0 } else { 12.0 }, colour).bold();
         let texts = [&score.label, &score.value];
-        let fits = |text: &&&String| !text.is_empty() && text_width(style, text) + 12.0 <= room;
+        let fits =
+            |text: &&&String| !text.is_empty() && text_width(style, text) + 12.0 <= width_max;
         let Some(text) = texts[usize::from(!has_long_labels)..].iter().find(fits) else { continue };
 
         let width = (text_width(style, text) + 12.0).max(height);

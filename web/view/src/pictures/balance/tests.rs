@@ -96,10 +96,7 @@ fn the_scores_are_the_task_counts_at_the_newest_decision() {
             .collect();
         assert_eq!((nodes.len(), nodes[0]), (2, chosen.index()));
         for node in nodes {
-            assert_eq!(
-                drawn.texts_of(&format!("score-{node}")),
-                [format!("{} active", counts[node])]
-            );
+            assert_eq!(drawn.texts_of(&format!("score-{node}")), [format!("had {}", counts[node])]);
         }
     });
 }
@@ -146,18 +143,16 @@ fn a_moved_task_counts_once_among_the_last_tasks() {
 #[test]
 fn central_queue_counts_all_waiting_tasks() {
     for_each_frame(&mut player("bursts"), 5, |frame| {
-        let title = format!("Central queue: {}", frame.view.tally.waiting);
-        assert_eq!(
-            RenderedPicture::render(frame, Lang::En, DESKTOP_SIZE).texts_of("central"),
-            [title]
-        );
+        let drawn = DrawnYard::new(frame, DESKTOP_SIZE);
+        let count = drawn.bars("track-central").len() + drawn.overflow("track-central");
+        assert_eq!(count as u64, frame.view.tally.waiting);
     });
 }
 
 #[test]
 fn worker_faults_appear_in_picture_and_caption() {
     for (scenario, seconds, drawn, caption) in [
-        ("slow-node", 60, "0.2×", "w4 runs at 20 % of its speed"),
+        ("slow-node", 60, "speed 0.2×", "w4 runs at 20 % of its speed"),
         ("grey-node", 15, "ejected", "Ejected: w2."),
         ("region-failover", 110, "2 of 5 workers up", "Down: east1, east2 and east3."),
     ] {

@@ -218,22 +218,25 @@ fn draw_details(svg: &mut SvgBuilder, canvas: &Canvas, bar: &Bar, area: Area, ag
     if radius < 3.5 {
         return;
     }
-    let text = if bar.state == BarState::Interrupted {
-        canvas.translate_with(Text::BalanceInterrupted, &[&left])
-    } else {
-        left
-    };
+    let mut texts = Vec::new();
+    if bar.state == BarState::Interrupted {
+        texts.push(canvas.translate_with(Text::BalanceInterrupted, &[&left]));
+        texts.push(canvas.translate(Text::BalanceWasInterrupted).to_owned());
+    }
+    texts.push(left);
     let style = TextStyle::new(12.0, Colour::Text);
-    let has_text = area.width >= 2.0 * radius + text_width(style, &text) + 50.0;
+    let has_classes = canvas.frame.view.classes.len() > 1;
+    let margins = 2.0 * radius + if has_classes { 40.0 } else { 26.0 };
+    let text = texts.iter().find(|text| margins + text_width(style, text) <= area.width);
     let (middle_x, y) = area.middle();
-    let x = if has_text { area.right() - radius - 10.0 } else { middle_x };
+    let x = if text.is_some() { area.right() - radius - 10.0 } else { middle_x };
     draw_clock(svg, (x, y), radius, age);
-    if has_text {
-        svg.text(x - radius - 8.0, y + 4.2, style.right_aligned(), &text);
+    if let Some(text) = text {
+        svg.text(x - radius - 8.0, y + 4.2, style.right_aligned(), text);
     }
 
     // Colour alone must not tell the classes apart.
-    if canvas.frame.view.classes.len() > 1 && area.width >= 2.0 * radius + 36.0 {
+    if has_classes && area.width >= 2.0 * radius + 36.0 {
         let fill = Style::fill(Colour::for_class(bar.class.0));
         draw_class_symbol(svg, bar.class.0, [area.x + 9.0, y], 8.0, fill);
     }

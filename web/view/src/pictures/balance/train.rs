@@ -51,7 +51,7 @@ pub struct Train {
 
 /// The limits of a train.
 #[derive(Clone, Copy)]
-pub struct Room {
+pub struct Limits {
     /// The length of the track.
     pub span: f64,
     pub bars_max: usize,
@@ -59,17 +59,17 @@ pub struct Room {
 
 impl Train {
     /// Returns the train of a queue that no worker owns.
-    pub fn of_queue(queue: &QueueView, room: Room) -> Self {
+    pub fn of_queue(queue: &QueueView, limits: Limits) -> Self {
         let mut train = Self::default();
-        train.add_queue(queue, room);
+        train.add_queue(queue, limits);
         train
     }
 
-    fn of_worker(worker: &WorkerView, stranded: &[TaskDetail], room: Room) -> Self {
+    fn of_worker(worker: &WorkerView, stranded: &[TaskDetail], limits: Limits) -> Self {
         let mut train = Self::default();
         if worker.health == Health::Crashed {
             for detail in stranded.iter().filter(|detail| detail.node == Some(worker.id)) {
-                train.add_behind(&detail.task, BarState::Stranded, room);
+                train.add_behind(&detail.task, BarState::Stranded, limits);
             }
             return train;
         }
@@ -82,21 +82,21 @@ impl Train {
             train.length = train.length.max(task.remaining.as_secs_f64());
         }
         train.overflow = worker.running.len().saturating_sub(rows);
-        train.add_queue(&worker.queue, room);
+        train.add_queue(&worker.queue, limits);
         train
     }
 
-    fn add_queue(&mut self, queue: &QueueView, room: Room) {
+    fn add_queue(&mut self, queue: &QueueView, limits: Limits) {
         for task in &queue.tasks {
             let has_run = task.remaining < task.work;
             let state = if has_run { BarState::Interrupted } else { BarState::Waiting };
-            self.add_behind(task, state, room);
+            self.add_behind(task, state, limits);
         }
         self.overflow += queue.length - queue.tasks.len();
     }
 
-    fn add_behind(&mut self, task: &TaskView, state: BarState, room: Room) {
-        if self.length >= room.span || self.bars.len() >= room.bars_max {
+    fn add_behind(&mut self, task: &TaskView, state: BarState, limits: Limits) {
+        if self.length >= limits.span || self.bars.len() >= limits.bars_max {
             self.overflow += 1;
         } else {
             self.bars.push(Bar::new(task, state, self.length, [0, 1]));
@@ -119,13 +119,15 @@ impl Bar {
 /// Returns the train on each track of `yard` in the run of `frame`, which may be the ghost's.
 pub fn of_workers(frame: &Frame, yard: &Yard) -> Vec<Train> {
     let shared_bars = if yard.is_roomy() { DETAILED_BARS_MAX } else { PLAIN_BARS_MAX };
-    let room = Room { span: yard.span, bars_max: shared_bars / yard.workers.len().max(1) };
+    let limits = Limits { span: yard.span, bars_max: shared_bars / yard.workers.len().max(1) };
     let stranded = stranded_tasks(frame);
 
     let mut trains = Vec::new();
     for worker in &yard.workers {
-        let own = frame.worker(worker.id).filter(|own| own.name == worker.name);
-        trains.push(own.map_or_else(Train::default, |own| Train::of_worker(own, &stranded, room)));
+        let twin = frame.worker(worker.id).filter(|twin| twin.name == worker.name);
+        trains.push(
+            twin.map_or_else(Train::default, |twin| Train::of_worker(twin, &stranded, limits)),
+        );
     }
     trains
 }

@@ -60,12 +60,12 @@ pub fn draw(svg: &mut SvgBuilder, canvas: &Canvas, recent: &RecentPicks, area: A
 /// Returns the names of the policies in which the run of `frame` and its ghost differ, if they do.
 pub fn policy_names(frame: &Frame, ghost: &Ghost, lang: Lang) -> Option<[&'static str; 2]> {
     let views = [&frame.view, &ghost.frame.view];
-    let [own, other] = views;
-    let names = if own.balance_policy.key != other.balance_policy.key {
+    let [played, other] = views;
+    let names = if played.balance_policy.key != other.balance_policy.key {
         views.map(|view| balancer_name(lang, view.balance_policy.key))
-    } else if own.queue_policy.key != other.queue_policy.key {
+    } else if played.queue_policy.key != other.queue_policy.key {
         views.map(|view| policy_name_by_key::<Queue>(lang, view.queue_policy.key))
-    } else if own.binding != other.binding {
+    } else if played.binding != other.binding {
         views.map(|view| match view.binding {
             Binding::Late => lang.translate(Text::BalanceKnobLate),
             Binding::Early => lang.translate(Text::BalanceKnobEarly),
@@ -100,8 +100,9 @@ pub fn format_total(seconds: f64) -> String {
 fn draw_line(svg: &mut SvgBuilder, canvas: &Canvas, ghost: Option<&Ghost>, area: Area) {
     let text = match ghost {
         Some(ghost) => {
-            let [own, other] = ghost.totals(canvas.frame).map(|totals| format_total(totals.waited));
-            canvas.translate_with(Text::BalanceTotalsInLine, &[&own, &other])
+            let [played, other] =
+                ghost.totals(canvas.frame).map(|totals| format_total(totals.waited));
+            canvas.translate_with(Text::BalanceTotalsInLine, &[&played, &other])
         }
         None => {
             let total = format_total(Totals::since_start(canvas.frame).waited);
@@ -174,7 +175,8 @@ fn draw_comparison(svg: &mut SvgBuilder, canvas: &Canvas, ghost: &Ghost, area: A
 /// Returns what the total hides: failed requests or else the longest wait, and the results of the
 /// whole runs. The number of lines stays the same when those results become known.
 fn comparison_lines(canvas: &Canvas, ghost: &Ghost, totals: [Totals; 2]) -> Vec<String> {
-    let against = |text, [own, other]: [String; 2]| canvas.translate_with(text, &[&own, &other]);
+    let against =
+        |text, [played, other]: [String; 2]| canvas.translate_with(text, &[&played, &other]);
     let mut lines = Vec::new();
     if totals.iter().any(|totals| totals.failed > 0) {
         lines.push(against(Text::BalanceFailedAgainst, totals.map(|it| it.failed.to_string())));
@@ -185,8 +187,8 @@ fn comparison_lines(canvas: &Canvas, ghost: &Ghost, totals: [Totals; 2]) -> Vec<
     }
 
     if let Some(comparison) = canvas.comparison {
-        let [own, other] = &comparison.results;
-        lines.push(own.clone());
+        let [played, other] = &comparison.results;
+        lines.push(played.clone());
         if other.is_empty() {
             lines.push(String::new());
         } else {
@@ -207,9 +209,9 @@ fn draw_chart(svg: &mut SvgBuilder, canvas: &Canvas, ghost: Option<&Ghost>, area
     let plot = Area::new(area.x, area.y + 21.0, area.width, area.height - 21.0 - 17.0);
     let mut scale = Scale::new(plot, (Time::ZERO, end));
 
-    let own = steps(canvas.frame, scale);
+    let played = steps(canvas.frame, scale);
     let other = ghost.map_or(Vec::new(), |ghost| steps(&ghost.frame, scale));
-    let top = ticks::axis_max(own.iter().chain(&other).copied().fold(4.0, f64::max));
+    let top = ticks::axis_max(played.iter().chain(&other).copied().fold(4.0, f64::max));
     scale.range = (0.0, top);
 
     let note = canvas.translate_with(Text::BalanceChartTop, &[&format_trimmed(top, 0)]);
@@ -225,7 +227,7 @@ fn draw_chart(svg: &mut SvgBuilder, canvas: &Canvas, ghost: Option<&Ghost>, area
     svg.text(plot.right(), y, label_style.right_aligned(), &duration_label(end.since(Time::ZERO)));
 
     svg.path(&area_path(&other, scale), Style::fill(GHOST).fill_opacity(0.45));
-    svg.path(&area_path(&own, scale), waiting_style(WAITING, 0.5));
+    svg.path(&area_path(&played, scale), waiting_style(WAITING, 0.5));
     if let Some(at) = ghost.and_then(|ghost| ghost.changed_at) {
         scale.draw_vertical_line(svg, at, Style::line(Colour::Accent, 1.5).dash("3 4"));
         let text = canvas.translate(Text::BalanceSwitched);

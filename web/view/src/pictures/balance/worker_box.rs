@@ -91,8 +91,8 @@ fn draw_one_line(svg: &mut SvgBuilder, canvas: &Canvas, worker: &WorkerView, are
 
     let Some(note) = notes(canvas, worker).into_iter().next() else { return };
     let style = TextStyle::new(11.0, note.colour).right_aligned();
-    let room = area.width - text_width(name_style, &worker.name) - 12.0;
-    if let Some(text) = note.texts.iter().find(|text| text_width(style, text) <= room) {
+    let free_width = area.width - text_width(name_style, &worker.name) - 12.0;
+    if let Some(text) = note.texts.iter().find(|text| text_width(style, text) <= free_width) {
         svg.text(area.right() - 4.0, y, style, text);
     }
 }

@@ -116,7 +116,7 @@ impl<'a> Yard<'a> {
         let box_width = if canvas.is_narrow() {
             (name_width + 12.0).clamp(if pitch < ROOMY_PITCH { 56.0 } else { 52.0 }, 84.0)
         } else {
-            (name_width + 54.0).clamp(104.0, 150.0).min(rows.width * 0.3)
+            (name_width + 54.0).clamp(120.0, 150.0).min(rows.width * 0.3)
         };
 
         // Tracks that do not fill the height stay near a balancer above them, or else in the middle.

@@ -54,13 +54,13 @@ fn each_sentence_describes_its_frame() {
     let compared = next_frame(&mut reader);
     let ghost = compared.ghost.as_ref().unwrap();
     assert_eq!(ghost.frame.view.balance_policy.key, "round_robin");
-    let [own, grey] = ghost.totals(&compared).map(|totals| totals.waited.round());
+    let [played, grey] = ghost.totals(&compared).map(|totals| totals.waited.round());
     assert!(
-        reader.sentence().contains(&format!("waited {own} s in all, against {grey} s")),
-        "{own}, {grey}"
+        reader.sentence().contains(&format!("waited {played} s in all, against {grey} s")),
+        "{played}, {grey}"
     );
     let chinese = reader.reading.sentence(Lang::Zh)[0].0;
-    assert!([own, grey].iter().all(|seconds| chinese.contains(&format!("等了 {seconds} 秒"))));
+    assert!([played, grey].iter().all(|seconds| chinese.contains(&format!("等了 {seconds} 秒"))));
     assert_eq!(tasks(&compared)[1].iter().sum::<usize>(), 2);
 
     let crashed = next_frame(&mut reader);

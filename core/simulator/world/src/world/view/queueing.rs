@@ -55,7 +55,7 @@ impl World {
         if self.setup.control_region == RegionId(0) {
             return waited;
         }
-        let way = self.setup.region_latency(task.attributes.region, self.setup.control_region);
-        waited.saturating_sub(way)
+        let latency = self.setup.region_latency(task.attributes.region, self.setup.control_region);
+        waited.saturating_sub(latency)
     }
 }
