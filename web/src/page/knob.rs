@@ -49,7 +49,8 @@ impl Common {
 
         knob_state.choice = index;
         let Some(config) = knob_state.chosen_config(knob) else { return };
-        let at = (!frame.playing).then(|| self.player.target_time());
+        let inputs = self.player.inputs_for_variant();
+        let at = (!frame.playing || !inputs.is_empty()).then(|| self.player.target_time());
         let loaded = config.map_err(OpenError::from).and_then(|mut config| {
             if index != knob.chosen {
                 // The original summary describes the original value.
@@ -57,7 +58,7 @@ impl Common {
                 config.scenario.summary =
                     self.ui.lang.translate_with(Text::KnobChanged, &text_args.map(String::as_str));
             }
-            // The variant begins without the user's inputs. An own scenario goes on in it.
+            // The variant may lack some of the user's inputs. An own scenario goes on in it.
             if knob_state.builtin_index.is_some() {
                 self.set_work_aside();
             }
@@ -67,11 +68,19 @@ impl Common {
 
         match (loaded, at) {
             (Err(error), _) => self.show_scenario_error(&error, ""),
-            // Show a paused run at the same simulated time, or at its end, so that the values can
-            // be compared.
+            // Show a paused or changed run at the same simulated time, or at its end, so that the
+            // values can be compared.
             (Ok(()), Some(at)) => {
+                let dropped = inputs.len() - self.player.repeat_inputs(&inputs);
+                if dropped > 0 {
+                    self.show_toast(
+                        self.ui
+                            .lang
+                            .translate_with(Text::KnobInputsDropped, &[&dropped.to_string()]),
+                    );
+                }
                 self.player.seek_gradually(at);
-                self.player.set_playing(false);
+                self.player.set_playing(frame.playing);
             }
             (Ok(()), None) => {}
         }

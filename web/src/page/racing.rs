@@ -136,7 +136,11 @@ impl Common {
         if !open {
             return;
         }
-        let config = self.player.session().borrow().config().clone();
+        // The lanes start from the policies that the user has chosen last.
+        let mut config = self.player.session().borrow().config().clone();
+        for step in self.player.session().borrow().inputs() {
+            config.scenario.policies.apply_input(&step.input);
+        }
         let key = self
             .ui
             .builtin_index

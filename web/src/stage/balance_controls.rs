@@ -66,7 +66,7 @@ pub fn controls(scene: &Scene) -> Html {
         <>
             <Stylesheet text={STYLESHEET} />
             if is_sandbox {
-                <div class="yard-policies">{ for pickers(scene).iter().flatten().map(|it| picker(scene, it)) }</div>
+                <fieldset class="yard-policies" disabled={is_over(scene)}>{ for pickers(scene).iter().flatten().map(|it| picker(scene, it)) }</fieldset>
             }
             <div class="yard-actions" data-sandbox={is_sandbox.then_some("")} data-testid="yard-actions" role="group" aria-label={scene.translate(Text::BalanceControls)}>
                 { load_slider(scene) }
@@ -77,6 +77,11 @@ pub fn controls(scene: &Scene) -> Html {
             </div>
         </>
     }
+}
+
+/// Returns whether the run has no time left in which an input could take effect.
+fn is_over(scene: &Scene) -> bool {
+    scene.frame.view.now >= scene.frame.view.until
 }
 
 fn pickers(scene: &Scene) -> [Option<Picker>; 2] {
@@ -190,12 +195,10 @@ impl Slider {
         let oninput = filter_callback(&self.on_move, |event: InputEvent| {
             event.target_dyn_into::<HtmlInputElement>()?.value().parse().ok()
         });
-        // An input needs time to take effect, which a finished run does not have.
-        let is_over = scene.frame.view.now >= scene.frame.view.until;
         html! {
             <label class="yard-slider">
                 <span>{ scene.translate(self.label) }</span>
-                <input type="range" min="0" max={(self.stop_count - 1).to_string()} value={self.stop.to_string()} disabled={is_over || !self.is_enabled}
+                <input type="range" min="0" max={(self.stop_count - 1).to_string()} value={self.stop.to_string()} disabled={is_over(scene) || !self.is_enabled}
                     aria-valuetext={self.value.clone()} data-testid={self.test_id} {oninput} />
                 <b aria-hidden="true" data-testid={format!("{}-value", self.test_id)}>{ self.value }</b>
             </label>
@@ -227,7 +230,7 @@ fn button(
     inputs: Vec<Input>,
 ) -> Html {
     let frame = &scene.frame;
-    let is_possible = frame.view.now < frame.view.until
+    let is_possible = !is_over(scene)
         && inputs.first().is_some_and(|it| input_command(frame, scene.ui.lang, it.clone()).is_ok());
     let onclick = is_possible.then(|| scene.command_callback(Command::ApplyInputs(inputs)));
     html! {

@@ -170,6 +170,7 @@ fn draw_frame(player: &mut Player, at: Time, request: &FigureOptions) -> String 
         // The chart shows the whole run, so that its axes stand still in an animation.
         player.record_ahead();
     }
+    player.set_ghost_enabled(request.kind == FigureKind::TopicPicture);
     player.seek(at);
     let frame = player.frame_after_catch_up();
     if request.kind == FigureKind::TopicPicture && frame.picture_kind == PictureKind::Cluster {

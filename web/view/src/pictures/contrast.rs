@@ -194,7 +194,7 @@ mod tests {
             let mut after = draw(&frame, &comparison, DESKTOP_SIZE);
             after
                 .texts
-                .retain(|(text, ..)| !comparison.results.iter().any(|it| text.ends_with(it)));
+                .retain(|(text, ..)| !comparison.results.iter().any(|it| text.starts_with(it)));
             assert_eq!((after.items, after.texts), (before.items, before.texts), "{key}");
             for size in SIZES {
                 assert_eq!(draw(&frame, &comparison, size).layout_errors(size), [""; 0], "{key}");

@@ -6,7 +6,7 @@ use switchyard_api::builtin::{ALL_TITLES, current_title};
 
 /// The keys of scenarios, and the labels of their measures. Each is among the picture's
 /// `outcome_metrics`, and the first one leads the comparison.
-pub const MEASURES: [(&[&str], &[Text]); 8] = [
+pub const MEASURES: [(&[&str], &[Text]); 9] = [
     // The fault lasts equally long under every policy, so its outage says nothing about retries.
     (
         &["backoff", "full-jitter", "equal-jitter", "decorrelated-jitter"],
@@ -27,6 +27,7 @@ pub const MEASURES: [(&[&str], &[Text]); 8] = [
         &["bags-balancer", "bags-min-min", "bags-max-min", "bags-sufferage", "bags-assignment"],
         &[Text::Makespan, Text::MeanWaitShort],
     ),
+    (&["slow-node"], &[Text::ClientP99, Text::MetricLatency]),
     (&["node-pools"], &[Text::MetricBill, Text::ClientP99]),
 ];
 

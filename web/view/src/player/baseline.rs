@@ -5,8 +5,12 @@ use super::Player;
 use super::recording::Recording;
 use crate::frame::Frame;
 use switchyard_api::clock::Time;
-use switchyard_api::scenario::RunConfig;
+use switchyard_api::scenario::{RunConfig, Step};
 use switchyard_api::session::UserAction;
+use switchyard_api::subject::PictureKind;
+
+/// The number of steps that the page may wait for on the way to a repeated input.
+const REPEAT_STEPS_MAX: u64 = 2_000_000;
 
 impl Player {
     /// Compares the run with the scenario that `vary` makes of its own, if it is simulated ahead
@@ -44,6 +48,36 @@ impl Player {
             self.session.borrow_mut().merge_last_action();
         }
         Ok(())
+    }
+
+    /// Returns the inputs that a variant of the run repeats. On the tracks of load balancing, the
+    /// load and the faults belong to the experiment, so only changes of policy are left out.
+    pub fn inputs_for_variant(&self) -> Vec<Step> {
+        if self.picture_kind != PictureKind::Balance {
+            return Vec::new();
+        }
+        let mut inputs = self.session.borrow().inputs().to_vec();
+        inputs.retain(|step| !step.input.sets_policy());
+        inputs
+    }
+
+    /// Makes `inputs` at their times, as part of the last undo step, and returns the number that the
+    /// run has taken. It refuses one for a worker that it lacks, for example.
+    pub fn repeat_inputs(&mut self, inputs: &[Step]) -> usize {
+        if !inputs.is_empty() {
+            self.rewind_to(Time::ZERO);
+        }
+        let mut session = self.session.borrow_mut();
+        for step in inputs {
+            // An input takes effect a microsecond after it is made.
+            if !session.advance(Time(step.at.0 - 1), REPEAT_STEPS_MAX) {
+                break;
+            }
+            if session.apply_input(step.input.clone()).is_ok() {
+                session.merge_last_action();
+            }
+        }
+        session.inputs().len()
     }
 
     fn load_with_baseline(&mut self, config: RunConfig, origin: RunConfig) -> Result<(), String> {

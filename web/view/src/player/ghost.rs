@@ -9,19 +9,23 @@ use super::Player;
 use super::seeking::SEEK_BATCH;
 use crate::effective;
 use crate::frame::{Frame, Ghost, Totals};
-use switchyard_api::clock::Time;
+use std::mem::discriminant;
+use std::ops::Range;
+use switchyard_api::clock::{Duration, Time};
 use switchyard_api::scenario::{RunConfig, Step};
 use switchyard_api::script::Role;
 use switchyard_api::subject::PictureKind;
 
 /// The built-in balancer with which a scripted one is compared.
 const SCRIPT_RIVAL: &str = "round_robin";
+/// The time within which successive choices among the same kind of policy count as one change.
+const PASSING_TIME: Duration = Duration::SECOND;
 
 /// The way in which a ghost differs from the run.
-#[derive(Clone, Copy, PartialEq, Eq)]
+#[derive(Clone, PartialEq, Eq)]
 enum Difference {
-    /// The ghost lacks the input with this index.
-    Change(usize),
+    /// The ghost lacks the inputs with these indices.
+    Change(Range<usize>),
     /// The ghost has the scenario of the baseline.
     Baseline,
     /// The ghost has a built-in balancer instead of the script.
@@ -104,9 +108,10 @@ impl Player {
 
         let mut kept = inputs.to_vec();
         let mut changed_at = None;
-        let config = match difference {
-            Difference::Change(index) => {
-                changed_at = Some(kept.remove(index).at);
+        let config = match &difference {
+            Difference::Change(indices) => {
+                changed_at = Some(inputs[indices.start].at);
+                kept.drain(indices.clone());
                 Some(session.config_with_inputs(&kept))
             }
             Difference::Baseline => {
@@ -134,7 +139,7 @@ impl Player {
         let session = self.session.borrow();
         let is_past_change = |step: &Step| step.at <= session.now() && step.input.sets_policy();
         if let Some(index) = session.inputs().iter().rposition(is_past_change) {
-            Some(Difference::Change(index))
+            Some(Difference::Change(first_of_choice(session.inputs(), index)..index + 1))
         } else if self.baseline.is_some() && self.lookahead.is_some() {
             Some(Difference::Baseline)
         } else {
@@ -172,6 +177,19 @@ impl GhostRun {
         }
         player.continue_seek(to, is_out_of_time)
     }
+}
+
+/// Returns the index of the first of the `inputs` with which the user came to the policy at `last`.
+/// Arrow keys pass over the policies in between, which are no use as a ghost.
+fn first_of_choice(inputs: &[Step], last: usize) -> usize {
+    let mut first = last;
+    while let [.., earlier, later] = &inputs[..=first]
+        && discriminant(&earlier.input) == discriminant(&later.input)
+        && later.at.since(earlier.at) < PASSING_TIME
+    {
+        first -= 1;
+    }
+    first
 }
 
 /// Returns `config` with the built-in rival in place of its main balancer.

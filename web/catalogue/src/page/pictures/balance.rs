@@ -21,7 +21,7 @@ texts! {
     BalanceLatency: "Latency", "延迟";
     BalanceLatencySummary: "Latency: mean {0}, p99 {1}", "延迟：均值 {0}，p99 {1}";
     BalanceCentral: "Central queue", "中央队列";
-    BalanceActiveTasks: "had {0}", "当时有 {0} 个";
+    BalanceActiveTasks: "had {0}", "当时 {0} 个";
     BalancePerWeight: "load {0}", "负载 {0}";
     BalanceCredit: "credit {0}", "积分 {0}";
     BalanceWeight: "weight {0}", "权重 {0}";
@@ -50,23 +50,29 @@ texts! {
 
     // The comparison with the ghost, which is the run in grey.
     BalanceTotalWait: "Total wait", "总等待时间";
+    BalanceTotalTime: "Total time", "总耗时";
     BalanceTotalWaitSoFar: "Total wait so far", "迄今总等待时间";
     BalanceSinceSwitch: "since you switched", "自切换以来";
     BalanceSameTasks: "of the same tasks", "同一批任务";
     BalanceSwitched: "you switched", "切换";
     BalanceThisRun: "This run", "本次运行";
     BalanceGreyRun: "Before the change", "改动之前";
-    BalanceGreyResult: "Grey: {0}", "灰色：{0}";
+    BalanceGreyResult: "{0} in grey", "灰色对照的{0}";
     BalanceChartTop: "0 to {0}", "0 到 {0}";
-    BalanceTotalsInLine: "Total wait: {0}, against {1} in grey", "总等待时间 {0}，灰色对照为 {1}";
+    BalanceTotalsInLine: "{0}: {1}, against {2} in grey", "{0} {1}，灰色对照为 {2}";
     BalanceLongestAgainst: "Longest wait now: {0}, against {1}", "当前最长等待 {0}，对照为 {1}";
     BalanceFailedAgainst: "Failed: {0}, against {1}", "失败 {0} 个，对照为 {1} 个";
     BalanceGhostHint: "Pick another policy. This one then runs on in grey, with the same tasks.", "换一个策略试试：原来的策略会以灰色继续运行，处理同样的任务。";
     BalanceNamedGhost: "the grey run ({0})", "灰色对照（{0}）";
     BalanceUnnamedGhost: "the grey run", "灰色对照";
-    BalanceGhostBegins: "The same tasks also go to {0}, so watch the two drift apart.", "同样的任务也交给{0}，看看两者如何拉开差距。";
+    BalanceGhostBegins: "From now on, the same tasks also go to {0}.", "从现在起，同样的任务也交给{0}。";
     BalanceWaitedLess: "Tasks have waited {0} % less than in {1}.", "任务的等待时间比{1}少 {0}%。";
-    BalanceWaitedLonger: "This is worse: in all, tasks have waited {0} longer than in {1}.", "这样更差：任务总共比{1}多等了 {0}。";
+    BalanceWaitedLonger: "Tasks have waited {0} longer in all than in {1}.", "任务总共比{1}多等了 {0}。";
+    BalanceTookLess: "Tasks have taken {0} % less time than in {1}.", "任务的耗时比{1}少 {0}%。";
+    BalanceTookLonger: "Tasks have taken {0} longer in all than in {1}.", "任务总共比{1}多花了 {0}。";
+    BalanceTookAlike: "It makes no difference so far: tasks have taken about as long as in {0}.", "目前没有差别：任务的耗时与{0}相当。";
+    BalanceWorse: "This is worse. {0}", "这样更差。{0}";
+    BalanceNoneWaits: "Under processor sharing, tasks run slowly instead of waiting, so the totals include running.", "处理器共享时任务不排队，而是运行得更慢，所以总数包含运行时间。";
     BalanceWaitedAlike: "It makes no difference so far: tasks have waited about as long as in {0}.", "目前没有差别：任务的等待时间与{0}相当。";
     BalanceFailures: "Failures: {0}, against {1} in {2}.", "失败 {0} 个，{2}为 {1} 个。";
     BalanceCannotInterrupt: "Shortest job first cannot interrupt a long task that has started.", "最短作业优先不能打断已经开始的长任务。";
@@ -113,6 +119,7 @@ texts! {
     BalanceNowCentral: "Tasks in the central queue: {0}. Idle workers: {1} of {2}.", "中央队列有 {0} 个任务；{2} 个节点中 {1} 个空闲。";
     BalanceNowEjected: "Ejected: {0}. Of the last {2} tasks, {1} failed.", "已摘除：{0}。最近 {2} 个任务中有 {1} 个失败。";
     BalanceNowFailed: "Of the last {1} tasks, {0} failed.", "最近 {1} 个任务中有 {0} 个失败。";
+    BalanceNowPaused: "Paused: {0}.", "已暂停：{0}。";
     BalanceNowDown: "Down: {0}.", "宕机：{0}。";
     BalanceEnd: "Mean latency {0}; 99 % of the completed tasks took at most {1}.", "平均延迟 {0}，已完成的任务中 99% 在 {1} 内完成。";
     BalanceEndRejected: "Tasks rejected: {1} of {2}. {0}", "{2} 个任务中有 {1} 个被拒绝。{0}";

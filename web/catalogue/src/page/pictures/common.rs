@@ -12,6 +12,7 @@ texts! {
     KnobChanged: "{0}, with this setting changed: {1}, {2}.", "{0}，改动了一项设定：{1}，{2}。";
     MetricChanged: "{0}: {1} instead of {2}.", "{0}：{1}，原来是 {2}。";
     MetricUnchanged: "{0}: {1}, as before.", "{0}：{1}，和原来一样。";
+    KnobInputsDropped: "Your actions that could not be repeated with this setting: {0}.", "有 {0} 个操作无法在这个取值下重做。";
     KnobComparing: "{0}: running the same seed again…", "{0}：正在用同一个种子重新运行……";
     KnobComparedWithBaseline: "Whole run, same seed, against “{0}”.", "同一种子，与“{0}”的整次运行相比。";
     SecondMetricChanged: "Whole run against “{0}”; {1} instead of {2}.", "与“{0}”的整次运行相比；{1}，原来是 {2}。";

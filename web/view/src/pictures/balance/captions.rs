@@ -4,8 +4,10 @@
 
 use super::reason::{PickExplanation, balancer_name};
 use super::recent::RecentPicks;
-use super::waits::{format_total, policy_names};
+use super::waits::{format_total, policy_names, totals_in_line};
 use super::workers::{has_left, is_ejected, unavailable_reason, visible_workers, worker_label};
+use super::yard::track_span;
+use crate::balance_controls::workers_in_use;
 use crate::follow::unfinished::stranded_tasks;
 use crate::frame::{Frame, Ghost};
 use crate::numbers::{format_percent, format_seconds};
@@ -26,8 +28,9 @@ const CAPTION_SECONDS: u64 = 3;
 const CAPTION_CHARS_MAX: usize = 125;
 /// The share by which two total waits must differ before one run is called the better.
 const NOTABLE_SHARE: f64 = 0.05;
-/// The real seconds after a change of policy before the caption judges it.
-const VERDICT_DELAY_SECONDS: u64 = 4;
+/// The time after a change of policy before the caption judges it, as a share of the work that a
+/// track holds.
+const VERDICT_DELAY: f64 = 0.4;
 
 /// Returns the caption of the stage (the animated picture) for `frame`, a snapshot of the run.
 pub fn caption(frame: &Frame, lang: Lang) -> StageCaption {
@@ -55,12 +58,8 @@ pub fn describe(frame: &Frame, lang: Lang) -> Vec<String> {
     let mut lines = vec![policy_text(frame, lang), queue_text(frame, lang)];
     lines.extend(trouble_text(frame, lang, &recent));
     if let Some(ghost) = &frame.ghost {
-        let [played, other] = ghost.totals(frame).map(|totals| format_total(totals.waited));
         lines.push(verdict(frame, ghost, lang));
-        lines.push(
-            fill_text(lang, Text::BalanceTotalsInLine, &[&played, &other])
-                + lang.translate(Text::FullStop),
-        );
+        lines.push(totals_in_line(frame, ghost, lang) + lang.translate(Text::FullStop));
     }
     if let Some(pick) = recent.picks.first() {
         let sentence = PickExplanation::new(frame, lang, pick).sentence;
@@ -86,7 +85,7 @@ fn verdict(frame: &Frame, ghost: &Ghost, lang: Lang) -> String {
         None => lang.translate(Text::BalanceUnnamedGhost).to_owned(),
     };
     let is_too_early = ghost.changed_at.is_some_and(|at| {
-        frame.view.now.since(at).0 < frame.speed.simulated_micros(VERDICT_DELAY_SECONDS)
+        frame.view.now.since(at).as_secs_f64() < VERDICT_DELAY * track_span(frame.session().model())
     });
     if is_too_early && !frame.view.over {
         return fill_text(lang, Text::BalanceGhostBegins, &[&grey]);
@@ -96,25 +95,36 @@ fn verdict(frame: &Frame, ghost: &Ghost, lang: Lang) -> String {
     if played.failed != other.failed {
         return fill_text(lang, Text::BalanceFailures, &[&played.failed, &other.failed, &grey]);
     }
-    let difference = played.waited - other.waited;
-    let is_alike = difference.abs() <= NOTABLE_SHARE * other.waited
-        || format_total(played.waited) == format_total(other.waited);
-    if is_alike {
-        fill_text(lang, Text::BalanceWaitedAlike, &[&grey])
-    } else if difference < 0.0 {
-        fill_text(
-            lang,
-            Text::BalanceWaitedLess,
-            &[&format_percent(-difference / other.waited), &grey],
-        )
+
+    let [alike, less, longer] = if ghost.compares_waits(frame) {
+        [Text::BalanceWaitedAlike, Text::BalanceWaitedLess, Text::BalanceWaitedLonger]
     } else {
-        // A percentage would be meaningless beside a ghost in which hardly any task has waited.
-        fill_text(lang, Text::BalanceWaitedLonger, &[&format_total(difference), &grey])
+        [Text::BalanceTookAlike, Text::BalanceTookLess, Text::BalanceTookLonger]
+    };
+    let [played, other] = ghost.compared_seconds(frame);
+    let difference = played - other;
+    if difference.abs() <= NOTABLE_SHARE * other || format_total(played) == format_total(other) {
+        return fill_text(lang, alike, &[&grey]);
+    }
+    if difference < 0.0 {
+        return fill_text(lang, less, &[&format_percent(-difference / other), &grey]);
+    }
+
+    // A percentage would be meaningless beside a ghost in which hardly any task has waited.
+    let sentence = fill_text(lang, longer, &[&format_total(difference), &grey]);
+    // A scenario may be about a bad policy, which the reader has not chosen.
+    if ghost.changed_at.is_some() {
+        fill_text(lang, Text::BalanceWorse, &[&sentence])
+    } else {
+        sentence
     }
 }
 
-/// Explains why shortest job first gains little, if the user has chosen it last.
+/// Explains a comparison with processor sharing, or why shortest job first gains little.
 fn discipline_note(frame: &Frame, ghost: &Ghost, lang: Lang) -> Option<String> {
+    if !ghost.compares_waits(frame) {
+        return Some(lang.translate(Text::BalanceNoneWaits).to_owned());
+    }
     let is_new = frame.view.queue_policy.key == "sjf" && ghost.frame.view.queue_policy.key != "sjf";
     is_new.then(|| lang.translate(Text::BalanceCannotInterrupt).to_owned())
 }
@@ -123,7 +133,7 @@ fn discipline_note(frame: &Frame, ghost: &Ghost, lang: Lang) -> Option<String> {
 fn advice(frame: &Frame, lang: Lang) -> String {
     let view = &frame.view;
     let is_blind = ["round_robin", "random"].contains(&view.balance_policy.key);
-    if frame.is_scheduling_sandbox && is_blind {
+    if frame.is_scheduling_sandbox && is_blind && workers_in_use(frame).count() > 1 {
         lang.translate(Text::BalanceTryLooking).to_owned()
     } else {
         policy_text(frame, lang)
@@ -224,6 +234,9 @@ fn trouble_text(frame: &Frame, lang: Lang, recent: &RecentPicks) -> Option<Strin
             (false, None) => Text::BalanceNowStuckForGood,
         };
         return Some(fill_text(lang, text, &[&down]));
+    }
+    if let Some(paused) = worker_names(frame, lang, |worker| worker.health == Health::Paused) {
+        return Some(fill_text(lang, Text::BalanceNowPaused, &[&paused]));
     }
     if let Some(ejected) = worker_names(frame, lang, |worker| is_ejected(frame, worker.id)) {
         return Some(fill_text(lang, Text::BalanceNowEjected, &[&ejected, &failed, &task_count]));

@@ -132,6 +132,9 @@ fn comparison_texts(frame: &Frame, key: &str) -> Option<ComparisonTexts> {
         micros @ 0..LONGEST_MICROS => format_duration(Duration(micros)),
         _ => lang.translate(Text::BalanceNoReply).to_owned(),
     };
+    // A worker whose region has no coordinates counts as further away than any place on Earth.
+    let distance =
+        |_: Lang, km: i64| if km > 20_100 { "? km".to_owned() } else { format!("{km} km") };
     let is_weighted = || frame.view.workers.iter().any(|worker| worker.weight != 1);
     Some(match key {
         "power_of_d_choices" | "least_connections" | "locality_weighted" | "priority_failover" => {
@@ -144,7 +147,7 @@ fn comparison_texts(frame: &Frame, key: &str) -> Option<ComparisonTexts> {
         "greedy" => (Text::BalanceRoutedEarliestFinish, None, time),
         "peak_ewma" => (Text::BalanceRoutedLowestLatency, None, time),
         "geo" => (Text::BalanceRoutedNearer, None, time),
-        "geoproximity" => (Text::BalanceRoutedNearer, None, |_, km| format!("{km} km")),
+        "geoproximity" => (Text::BalanceRoutedNearer, None, distance),
         "smooth_weighted_round_robin" => {
             (Text::BalanceRoutedCredit, Some(Text::BalanceCredit), |_, it| it.to_string())
         }

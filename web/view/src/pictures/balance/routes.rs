@@ -32,7 +32,8 @@ pub fn shown_decision<'a>(canvas: &Canvas, recent: &'a RecentPicks) -> Option<&'
     if frame.view.over || is_too_fast || !shows_balancer(canvas) {
         return None;
     }
-    recent.picks.first()
+    // The route to a worker that has been declared dead since would look like a wrong decision.
+    recent.picks.first().filter(|pick| frame.worker(pick.node).is_some_and(|it| !it.suspected))
 }
 
 /// Draws the route to every track, and highlights that of `decision` up to the tail of its train.

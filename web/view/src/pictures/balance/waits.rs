@@ -97,13 +97,20 @@ pub fn format_total(seconds: f64) -> String {
     }
 }
 
+/// Returns the totals of the run of `frame` and of its ghost, without a full stop.
+pub fn totals_in_line(frame: &Frame, ghost: &Ghost, lang: Lang) -> String {
+    let [played, other] = ghost.compared_seconds(frame).map(format_total);
+    let title = lang.translate(comparison_title(frame, ghost));
+    lang.translate_with(Text::BalanceTotalsInLine, &[title, &played, &other])
+}
+
+fn comparison_title(frame: &Frame, ghost: &Ghost) -> Text {
+    if ghost.compares_waits(frame) { Text::BalanceTotalWait } else { Text::BalanceTotalTime }
+}
+
 fn draw_line(svg: &mut SvgBuilder, canvas: &Canvas, ghost: Option<&Ghost>, area: Area) {
     let text = match ghost {
-        Some(ghost) => {
-            let [played, other] =
-                ghost.totals(canvas.frame).map(|totals| format_total(totals.waited));
-            canvas.translate_with(Text::BalanceTotalsInLine, &[&played, &other])
-        }
+        Some(ghost) => totals_in_line(canvas.frame, ghost, canvas.lang),
         None => {
             let total = format_total(Totals::since_start(canvas.frame).waited);
             let label = canvas.translate(Text::BalanceTotalWait);
@@ -125,11 +132,14 @@ fn draw_total(svg: &mut SvgBuilder, canvas: &Canvas, area: Area) -> Area {
         svg.text(area.right(), area.y + 19.0, value_style, &total);
     });
 
-    // The latency in the sandbox includes the way from the clients, and would confuse.
-    let (note, line_count) = if canvas.frame.is_scheduling_sandbox {
+    // The latency in the sandbox includes the way from the clients, and would confuse. A race and a
+    // still picture have no control with which to follow the hint.
+    let (note, line_count) = if !canvas.frame.is_scheduling_sandbox {
+        (latency_summary(canvas), 1.0)
+    } else if canvas.other_run.is_none() && canvas.interaction.is_live {
         (canvas.translate(Text::BalanceGhostHint).to_owned(), 2.0)
     } else {
-        (latency_summary(canvas), 1.0)
+        (String::new(), 0.0)
     };
     let (note_area, rest) = area.split_top(28.0, 0.0).1.split_top(15.0 * line_count, 10.0);
     draw_wrapped(svg, note_area, small_style(), &note);
@@ -140,16 +150,16 @@ fn draw_total(svg: &mut SvgBuilder, canvas: &Canvas, area: Area) -> Area {
 fn draw_comparison(svg: &mut SvgBuilder, canvas: &Canvas, ghost: &Ghost, area: Area) -> Area {
     let note =
         if ghost.changed_at.is_some() { Text::BalanceSinceSwitch } else { Text::BalanceSameTasks };
-    let title = canvas.translate(Text::BalanceTotalWait);
+    let title = canvas.translate(comparison_title(canvas.frame, ghost));
     let mut rest = draw_title_row(svg, area, title_style(), title, canvas.translate(note));
 
-    let totals = ghost.totals(canvas.frame);
-    let longest = totals[0].waited.max(totals[1].waited).max(1e-3);
+    let totals = ghost.compared_seconds(canvas.frame);
+    let longest = totals[0].max(totals[1]).max(1e-3);
     let row_height = (rest.height / 2.0).min(30.0);
     for (index, name) in run_names(canvas, ghost).iter().enumerate() {
         let (key, colour, text_colour) =
             [("total", WAITING, Colour::Text), ("ghost-total", GHOST, Colour::MutedText)][index];
-        let value = format_total(totals[index].waited);
+        let value = format_total(totals[index]);
         let value_style = TextStyle::new(16.0, text_colour).bold().right_aligned();
         let name_width = rest.width - text_width(value_style, &value) - 8.0;
 
@@ -158,12 +168,12 @@ fn draw_comparison(svg: &mut SvgBuilder, canvas: &Canvas, ghost: &Ghost, area: A
         keyed_group(svg, key, (0.0, 0.0), |svg| {
             svg.text(rest.right(), y + 1.0, value_style, &value)
         });
-        let width = (rest.width * totals[index].waited / longest).max(2.0).round();
+        let width = (rest.width * totals[index] / longest).max(2.0).round();
         svg.rect([rest.x, y + 5.0, width, 6.0], 3.0, Style::fill(colour));
         rest = rest.split_top(row_height, 0.0).1;
     }
 
-    for line in comparison_lines(canvas, ghost, totals) {
+    for line in comparison_lines(canvas, ghost) {
         if rest.height >= LINE_HEIGHT {
             draw_label(svg, (rest.x, rest.y + 15.0), small_style(), rest.width, &line);
             rest = rest.split_top(LINE_HEIGHT, 0.0).1;
@@ -174,7 +184,8 @@ fn draw_comparison(svg: &mut SvgBuilder, canvas: &Canvas, ghost: &Ghost, area: A
 
 /// Returns what the total hides: failed requests or else the longest wait, and the results of the
 /// whole runs. The number of lines stays the same when those results become known.
-fn comparison_lines(canvas: &Canvas, ghost: &Ghost, totals: [Totals; 2]) -> Vec<String> {
+fn comparison_lines(canvas: &Canvas, ghost: &Ghost) -> Vec<String> {
+    let totals = ghost.totals(canvas.frame);
     let against =
         |text, [played, other]: [String; 2]| canvas.translate_with(text, &[&played, &other]);
     let mut lines = Vec::new();

@@ -55,7 +55,7 @@ fn draw_two_lines(svg: &mut SvgBuilder, canvas: &Canvas, worker: &WorkerView, ar
     let note_style = |note: &Note| TextStyle::new(if has_gear { 12.0 } else { 11.0 }, note.colour);
     let mut notes = notes(canvas, worker);
     // This word takes turns with "idle", so that the name stays in place.
-    if !worker.running.is_empty() {
+    if !worker.running.is_empty() && worker.health != Health::Paused {
         let texts = [canvas.translate(Text::WorkerBusy).to_owned(), String::new()];
         notes.push(Note { colour: Colour::MutedText, texts });
     }

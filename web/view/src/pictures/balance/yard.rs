@@ -290,7 +290,7 @@ fn choose_workers<'a>(
 
 /// Returns the seconds of work that fill a track: a round number near eight typical tasks, or enough
 /// for the longest listed one. It is fixed for the scenario, so that lengths can be compared over time.
-fn track_span(model: &Model) -> f64 {
+pub fn track_span(model: &Model) -> f64 {
     const LISTED_TASKS_READ: usize = 200;
 
     let mut wanted = 0.0_f64;

@@ -17,6 +17,14 @@ impl World {
         (self.stats.flow.seconds_waited(now) - inbound).max(0.0)
     }
 
+    /// Returns the time for which all tasks together have run, in seconds.
+    #[doc(hidden)]
+    pub fn total_running_seconds(&self) -> f64 {
+        let now = self.timeline.now;
+        let [_, running, _] = self.stats.flow.mean_counts_with_blocked(now);
+        running * now.as_secs_f64()
+    }
+
     /// Returns the width of a bucket of time, and the mean number of queueing tasks in each bucket.
     #[doc(hidden)]
     pub fn queueing_series(&self) -> (Duration, Vec<f32>) {

@@ -8,8 +8,10 @@ use crate::library::SCHEDULING_SANDBOX_KEY;
 use crate::pictures::test_support::{DESKTOP_SIZE, RenderedPicture, player};
 use crate::pictures::{Canvas, Contrast};
 use crate::player::Player;
+use crate::still::{self, FigureKind, FigureOptions};
 use crate::text::Lang;
 use std::collections::BTreeMap;
+use std::mem::discriminant;
 use switchyard_api::builtin;
 use switchyard_api::clock::{Duration, Time};
 use switchyard_api::ids::TaskId;
@@ -75,7 +77,16 @@ fn independent_ghost(frame: &Frame) -> Option<Session> {
     let mut inputs = frame.session().inputs().to_vec();
     inputs.retain(|step| step.at <= frame.view.now);
     let is_change = |input: &Input| matches!(input, Input::SetBalance(_) | Input::SetQueue(_));
-    inputs.remove(inputs.iter().rposition(|step| is_change(&step.input))?);
+    let index = inputs.iter().rposition(|step| is_change(&step.input))?;
+    let mut removed = inputs.remove(index);
+    // A policy that was left within a second was only passed over.
+    for index in (0..index).rev() {
+        let is_same_kind = discriminant(&inputs[index].input) == discriminant(&removed.input);
+        if !is_same_kind || removed.at.0 - inputs[index].at.0 >= 1_000_000 {
+            break;
+        }
+        removed = inputs.remove(index);
+    }
 
     let mut session =
         Session::from_config(builtin::config(SCHEDULING_SANDBOX_KEY).unwrap()).unwrap();
@@ -272,12 +283,14 @@ fn the_caption_says_whether_a_change_helped_hurt_or_made_no_difference() {
     for (actions, expected) in [
         (&["set_balance: least_connections"][..], "% less than in the grey run (Round robin)."),
         (&["set_balance: least_connections", "set_balance: round_robin"], "This is worse"),
+        (&["set_queue: processor_sharing"], "have taken"),
         // A lone worker leaves the balancer no choice.
         (&["drain: w2", "drain: w3", "drain: w4", "set_balance: random"], "It makes no difference"),
     ] {
         let mut player = sandbox();
         for action in actions {
             act(&mut player, action);
+            wait(&mut player, 1_000);
         }
         let caption = (PICTURE.caption)(&wait(&mut player, 30_000), Lang::En).text;
         assert!(caption.contains(expected), "{caption}");
@@ -444,4 +457,62 @@ fn a_figure_of_the_main_part_keeps_the_ghost() {
     let canvas = Canvas::new(&frame, Lang::En, DESKTOP_SIZE);
     let drawn = RenderedPicture::draw(PICTURE.main_only_if(true), &canvas);
     assert!(drawn.texts.iter().any(|(text, ..)| text == "Round robin"));
+}
+
+#[test]
+fn a_policy_that_was_only_passed_over_is_not_the_ghost() {
+    let mut player = sandbox();
+    for key in ["random", "least_connections"] {
+        act(&mut player, &format!("set_balance: {key}"));
+        wait(&mut player, 300);
+    }
+    let frame = wait(&mut player, 5_000);
+    assert_eq!(frame.ghost.as_ref().unwrap().frame.view.balance_policy.key, "round_robin");
+}
+
+#[test]
+fn processor_sharing_is_no_cure_for_an_overload() {
+    let mut player = sandbox();
+    for action in ["set_load: {percent: 200}", "set_queue: processor_sharing"] {
+        act(&mut player, action);
+    }
+    let frame = wait(&mut player, 100_000);
+    let [shared, in_turn] = frame.ghost.as_ref().unwrap().compared_seconds(&frame);
+    assert!(shared > in_turn / 2.0, "{shared}, {in_turn}");
+}
+
+#[test]
+fn a_variant_keeps_the_load_and_the_faults_and_one_undo_takes_it_back() {
+    let origin = builtin::config("slow-node").unwrap();
+    let variant = origin.clone().into_overridden(&[("policies.balance", "greedy")]).unwrap();
+    let mut player = player("slow-node");
+    player.set_ghost_enabled(true);
+    player.set_lookahead_enabled(true);
+    for action in ["set_load: {percent: 150}", "crash: w1"] {
+        act(&mut player, action);
+        wait(&mut player, 2_000);
+    }
+    let original = player.frame_after_catch_up();
+    let (at, fingerprint) = (original.view.now, original.session().fingerprint());
+
+    let inputs = player.inputs_for_variant();
+    player.load_variant(variant, origin).unwrap();
+    player.repeat_inputs(&inputs);
+    player.set_lookahead_enabled(true);
+    player.seek(at);
+    let frame = player.frame_after_catch_up();
+    assert_eq!((frame.view.balance_policy.key, frame.session().inputs()), ("greedy", &inputs[..]));
+    assert_eq!((inputs.len(), frame.session().branches().len()), (2, 1));
+    assert!(frame.ghost.as_ref().unwrap().frame.session().fingerprint() == fingerprint);
+
+    player.undo_or_redo(false);
+    assert!(player.frame_after_catch_up().session().fingerprint() == fingerprint);
+}
+
+#[test]
+fn a_still_picture_has_the_ghost() {
+    let mut player = player(SCHEDULING_SANDBOX_KEY);
+    act(&mut player, "set_balance: least_connections");
+    let options = FigureOptions { kind: FigureKind::TopicPicture, ..FigureOptions::default() };
+    assert!(still::draw(&mut player, Time(30_000_000), &options).contains("since you switched"));
 }
