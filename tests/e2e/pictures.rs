@@ -27,11 +27,17 @@ const CASES: [(&str, u64); 10] = [
 ];
 
 /// Returns the screen-reader description of the scenario's picture at time `at`, computed natively.
-fn description(config: RunConfig, at: Time) -> Result<String> {
+fn description(config: RunConfig, at: Time) -> Result<Vec<String>> {
     let picture = Picture::for_config(&config);
     let mut player = Player::new(config).map_err(anyhow::Error::msg)?;
     player.seek(at);
-    Ok((picture.describe)(&player.frame(), Lang::En).join(" "))
+    Ok((picture.describe)(&player.frame(), Lang::En))
+}
+
+/// Waits for the page's description to have all these `lines`. A ghost adds others between them.
+async fn expect_description(page: &Page, lines: &[String]) -> Result<()> {
+    page.expect_text("description", &lines.iter().map(String::as_str).collect::<Vec<_>>()).await?;
+    Ok(())
 }
 
 async fn wait_for_picture(page: &Page, picture_key: &str) -> Result<()> {
@@ -58,7 +64,7 @@ async fn each_knob_runs_the_same_seed_again() -> Result<()> {
             let kind = PictureKind::from_model(Session::from_config(config.clone())?.model());
             wait_for_picture(page, kind.key()).await?;
             let before = description(config.clone(), at)?;
-            page.expect_text("description", &[&before]).await?;
+            expect_description(page, &before).await?;
 
             let knob = Knob::for_config(&config, Lang::En).context("the picture has a knob")?;
             let mut ends = Vec::new();
@@ -80,7 +86,7 @@ async fn each_knob_runs_the_same_seed_again() -> Result<()> {
                     .await?;
             }
             page.expect_text("knob-value", &[knob.choices[index].short_label()]).await?;
-            page.expect_text("description", &[&after]).await?;
+            expect_description(page, &after).await?;
             expect_accessible(page, key).await?;
         }
         Ok(())

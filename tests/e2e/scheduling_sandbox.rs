@@ -16,6 +16,7 @@ async fn expect_ghost(page: &Page) -> Result<String> {
 #[tokio::test]
 async fn the_controls_are_inputs_that_a_link_carries_with_the_ghost() -> Result<()> {
     with_page("the_controls_are_inputs", async |page| {
+        page.simulate_first_visit().await?;
         page.open_at("scheduling-sandbox", Time(12_000_000)).await?;
         page.expect_text("waits", &["Pick another policy"]).await?;
         page.select_option("set_balance", "least_connections").await?;
@@ -40,6 +41,7 @@ async fn the_controls_are_inputs_that_a_link_carries_with_the_ghost() -> Result<
         ensure!(page.current_link().await?.inputs().len() == 4);
 
         let other = page.open_another_browser().await?;
+        other.simulate_first_visit().await?;
         other.client.goto(&link).await?;
         other
             .wait_for("the same moment", async || {

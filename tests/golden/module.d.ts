@@ -21,7 +21,7 @@ export class Session {
      * @throws {RejectedError} The input cannot be applied now; nothing has changed.
      * @param what - what to do
      */
-    act(what: string | Input | { flush: string }): TraceEvent[];
+    act(what: string | Input | { flush: string } | { set_load: LoadChange }): TraceEvent[];
     /**
      * Returns all branches, oldest first. There are at most 16.
      */
