@@ -33,7 +33,7 @@ use std::thread;
 use std::time::Duration;
 use submissions::Submission;
 use switchyard::class::{Notes, Ownership, Roster, Unread};
-use switchyard::exercise::puzzle;
+use switchyard::exercise::{beat, puzzle};
 use switchyard::markup::Lang;
 use switchyard_office::File;
 
@@ -239,7 +239,10 @@ fn report(options: &Options, sources: &[String]) -> Result<Report> {
     }
 
     // In a puzzle, the student configures an experiment with a few choices.
-    if let Some(key) = puzzle::keys().find(|key| *key == options.exercise) {
+    // A level of "Can you beat the scheduler?" has as few solutions.
+    if let Some(key) =
+        puzzle::keys().chain(beat::SOURCES.map(|(key, _)| key)).find(|key| *key == options.exercise)
+    {
         return Ok(grade_with(key, None, &codes::PuzzleGrader(key)));
     }
 

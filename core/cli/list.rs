@@ -11,7 +11,7 @@ use switchyard::balance::Balance;
 use switchyard::builtin;
 use switchyard::consensus::Consensus;
 use switchyard::detect::Detection;
-use switchyard::exercise::{BRIEFS, CODE_EXERCISES, EXERCISES, ExerciseFile, LEVELS, puzzle};
+use switchyard::exercise::{BRIEFS, CODE_EXERCISES, EXERCISES, ExerciseFile, LEVELS, beat, puzzle};
 use switchyard::expect::{METRICS, Metric};
 use switchyard::guard::Guard;
 use switchyard::heal::Heal;
@@ -283,6 +283,11 @@ fn exercises() -> Vec<Item> {
     (EXERCISES.iter().map(|entry| exercise_item("completion code", entry)))
         .chain(puzzle::keys().map(|key| item("completion code", key, "A puzzle in a lesson")))
         .chain(BRIEFS.iter().chain(LEVELS).map(|entry| exercise_item("completion code", entry)))
+        .chain(
+            beat::levels()
+                .iter()
+                .map(|it| item("completion code", it.key, it.texts.title.translate("en"))),
+        )
         .chain(CODE_EXERCISES.iter().map(|entry| exercise_item("script", entry)))
         .chain(challenges.iter().map(challenge))
         .chain(stages.iter().map(stage))

@@ -86,6 +86,21 @@ fn replay(code: &str, custom_exercise: Option<Assignment>) -> Result<Report> {
         });
     }
 
+    if custom_exercise.is_none()
+        && exercise::exercise_name_in_code(code).and_then(exercise::beat::index_of).is_some()
+    {
+        let play = exercise::beat::verify(code)?;
+        let result = format!("{} of 3 stars, with the moves {}", play.stars(), play.text());
+        let condition = "match the scheduler".to_owned();
+        return Ok(Report {
+            exercise: play.level().key.to_owned(),
+            solved: true,
+            student: exercise::student_id_in_code(code),
+            goals: vec![GoalResult { kind: "end", condition, met: true, result }],
+            ..Report::default()
+        });
+    }
+
     let VerifiedSolution { exercise, inputs, grade, replayed } =
         match (&custom_exercise, exercise::exercise_name_in_code(code)) {
             (Some(custom_exercise), _) => custom_exercise

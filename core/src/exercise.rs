@@ -13,7 +13,7 @@ pub use switchyard_api::exercise::{
 };
 
 #[doc(hidden)]
-pub use switchyard_api::exercise::without_student;
+pub use switchyard_api::exercise::{beat, without_student};
 
 old_names!(exercise);
 

@@ -6,7 +6,7 @@ use super::{Attempt, GradedWork, Grader, TestResult};
 use crate::verify::{check_accepts_links, rejection_error};
 use anyhow::{Result, anyhow, bail, ensure};
 use switchyard::class::{Ownership, extract_codes};
-use switchyard::exercise::{self, Assignment, CodeError, puzzle};
+use switchyard::exercise::{self, Assignment, CodeError, beat, puzzle};
 use switchyard::hint;
 use switchyard::link::RunLink;
 use switchyard::scenario::RunConfig;
@@ -108,7 +108,7 @@ impl Grader for CodeGrader<'_> {
     }
 }
 
-/// The grader of the lesson puzzle with this key.
+/// The grader of the lesson puzzle, or the level of "Can you beat the scheduler?", with this key.
 pub struct PuzzleGrader(pub &'static str);
 
 impl PuzzleGrader {
@@ -117,6 +117,7 @@ impl PuzzleGrader {
             Some(other) => {
                 Err(rejection_error(CodeError::Unknown(hint::truncate_for_message(other)), self.0))
             }
+            None if beat::index_of(self.0).is_some() => Ok(beat::verify(code).map(drop)?),
             None => Ok(puzzle::verify(code).map(drop)?),
         }
     }

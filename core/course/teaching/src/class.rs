@@ -36,7 +36,7 @@ use switchyard_base::hint::truncate_for_message;
 use switchyard_base::order::CollectOrdered as _;
 use switchyard_import::table::COURSE_EXPORT_BYTES_MAX;
 use switchyard_session::exercise::{
-    self, Assignment, CodeError, ReplayMatch, exercise_name_in_code, puzzle,
+    self, Assignment, CodeError, ReplayMatch, beat, exercise_name_in_code, puzzle,
 };
 use unread::is_run_link;
 
@@ -338,6 +338,7 @@ fn verify_code(code: &str, custom: Option<&Assignment>) -> CodeVerdict {
     }
     let replayed = match custom {
         Some(custom) => custom.verify(code).map(|solved| solved.replayed),
+        None if is_level_code(code) => beat::verify(code).map(|_| ReplayMatch::Same),
         None if is_puzzle_code(code) => puzzle::verify(code).map(|_| ReplayMatch::Same),
         None => exercise::verify(code).map(|solved| solved.replayed),
     };
@@ -363,8 +364,14 @@ fn exercise_key(name: &str) -> &str {
     }
 }
 
+/// Returns whether `code` is for a puzzle in a lesson, or for a level that is one.
 fn is_puzzle_code(code: &str) -> bool {
-    exercise_name_in_code(code).and_then(puzzle::solutions).is_some()
+    exercise_name_in_code(code).and_then(puzzle::solutions).is_some() || is_level_code(code)
+}
+
+/// Returns whether `code` is for a level of "Can you beat the scheduler?".
+fn is_level_code(code: &str) -> bool {
+    exercise_name_in_code(code).and_then(beat::index_of).is_some()
 }
 
 /// Returns a group number for each text that occurs more than once. Groups are numbered from 1, in

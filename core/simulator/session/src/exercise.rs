@@ -59,6 +59,7 @@ mod level;
 mod turn_waits;
 mod released;
 pub mod puzzle;
+pub mod beat;
 
 pub use assignment::Assignment;
 pub use brief::{BRIEFS, DesignBrief};

@@ -216,7 +216,7 @@ fn passing_grade(brief: &DesignBrief, results: &[SeedResult]) -> Result<Grade, C
     if grade.end.contains(&false) { Err(CodeError::Unsolved(grade)) } else { Ok(grade) }
 }
 
-fn pack(name: &str, fingerprint: u64, student: Option<&str>, json: &str) -> String {
+pub(super) fn pack(name: &str, fingerprint: u64, student: Option<&str>, json: &str) -> String {
     let text = student.map(|student| format!("@{student}\n")).unwrap_or_default() + json;
     let mut content = low_bytes(fingerprint).to_vec();
     content.extend(compress_to_vec(text.as_bytes(), COMPRESSION_LEVEL));
@@ -346,12 +346,12 @@ fn solved_with_former_aging(
     grade.ok().filter(|grade| grade.is_solved(exercise))
 }
 
-struct Content {
+pub(super) struct Content {
     /// The low bytes of the hash of the run.
     fingerprint: [u8; 4],
     student: Option<String>,
-    /// The inputs or the design.
-    json: String,
+    /// The inputs, the design or the moves.
+    pub json: String,
 }
 
 impl Content {
@@ -362,7 +362,7 @@ impl Content {
 
 /// Decodes the content part of a code. Returns `None` if it is malformed or the checksum does not
 /// match.
-fn unpack(code: &str) -> Option<Content> {
+pub(super) fn unpack(code: &str) -> Option<Content> {
     let name = exercise_name_in_code(code)?;
     let content = code.trim().splitn(3, '.').nth(2)?;
     if content.len() > CODE_LIMIT {
