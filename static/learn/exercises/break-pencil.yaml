@@ -34,6 +34,8 @@ at: 2s
 may: [partition, timeout, heal, submit]
 inputs_max: 20
 par: 4
+# Time waits before the gateway sends the task again, because its repeats would look like erased entries.
+wait: [on drop and log of leader > commit of leader and control.term < 2]
 reach:
   - when: on drop and log of leader > commit of leader
     say: {en: "A new entry does not reach every node", zh: "新条目没能到达所有节点"}

@@ -197,7 +197,8 @@ async fn a_mouse_solves_every_level_at_any_pace_and_the_progress_stays() -> Resu
         page.load("play/#game").await?;
         page.expect_text("game-level", &["Level 9 of 10"]).await?;
         gamer.solve(9, false).await?;
-        page.expect_text("exercise", &["solved every level"]).await.map(drop)
+        page.click("game-all").await?;
+        page.expect_text("game-list", &["solved every level", "par 4"]).await.map(drop)
     })
     .await
 }

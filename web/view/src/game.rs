@@ -125,6 +125,11 @@ impl Game {
         }
     }
 
+    /// Returns whether the next goal is reached without another move, and none is broken.
+    pub fn does_waiting_help(&self) -> bool {
+        self.grade.broken.is_none() && self.grade.reached.iter().any(|at| *at > self.now())
+    }
+
     /// Makes the move `input`, or lets time go on for `None`. Returns a player that plays the turn.
     ///
     /// # Errors

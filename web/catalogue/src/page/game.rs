@@ -30,7 +30,11 @@ texts! {
     GameNoTimers: "Nobody leads until you time out a node.", "在你让某个节点超时之前，不会有领导者。";
     GameFrozenTimers: "In this level no timer runs out by itself: you decide who times out.", "本关的计时器不会自己走完：由你决定让谁超时。";
     GameClickWorker: "You can act on the workers too.", "你也可以操作工作节点。";
-    GameLost: "A goal can no longer be met. Undo, or start over.", "有一个目标已经无法达成。请撤销或重新开始。";
+    GameLost: "the run broke the goal “{0}”.", "这次运行违背了目标“{0}”。";
+    GameUndoOrRestart: "Undo, or start over.", "请撤销或重新开始。";
+    GameFrozen: "Messages are frozen: move now, or go on", "消息停在半路：现在出手，或者继续";
+    GameDashedEntries: "A dashed entry is not committed yet.", "虚线框的条目尚未提交。";
+    GameRecover: "See Raft recover", "看 Raft 如何恢复";
     GameOutOfTime: "The level’s time is up. Undo, or start over.", "本关的时间已用完。请撤销或重新开始。";
     GameNoMovesLeft: "You have used all {0} moves. Undo, or start over.", "{0} 步已经用完。请撤销或重新开始。";
     GameOver: "The level is over. Undo, or start over.", "本关已经结束。请撤销或重新开始。";
@@ -61,6 +65,9 @@ texts! {
     GameBest: "Your best: {0}.", "你的最好成绩：{0}。";
     GameNext: "Next: {0}", "下一关：{0}";
     GameAllSolved: "You have solved every level.", "你已通过全部关卡。";
+    GameAllScores: "See all your scores", "查看全部成绩";
+    GameCopyScores: "Copy my scores", "复制我的成绩";
+    GameBackToLevel: "Back to the level", "回到本关";
     GameCode: "Completion code", "完成码";
     GameYourRun: "Your run, with the rule off", "你的运行：规则关闭";
     GameRuledRun: "The same moves, with the rule on", "同样的操作：规则开启";

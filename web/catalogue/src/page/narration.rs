@@ -42,6 +42,7 @@ texts! {
     DescribeGatewayBacklog: "Tasks held at the gateway: {0}.", "网关保留着 {0} 个任务。";
     StatusWireCut: "The wire between {0} and {1} is cut.", "{0} 与 {1} 之间的连线已切断。";
     StatusMinorityCutOff: "The network is partitioned, which cuts off {0}.", "网络分区：{0} 被隔开。";
+    StatusWiresCut: "{0} wires are cut, but every node still reaches a majority.", "有 {0} 条连线被切断，但每个节点仍能联系上多数派。";
     StatusNoMajoritySide: "The network is partitioned, and no side has a majority.", "网络分区：哪一侧都凑不齐多数派。";
     StatusHoldsLease: "{0} is the primary while its lease lasts.", "租约到期之前，{0} 是主节点。";
     StatusHoldsLock: "{0} leads, because it holds lock {1}.", "{0} 持有锁 {1}，因此是领导者。";

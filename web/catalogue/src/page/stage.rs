@@ -16,7 +16,7 @@ texts! {
     Crashed: "down", "宕机";
     Removed: "removed", "已移除";
     Up: "up", "正常";
-    Suspected: "suspected", "被怀疑";
+    Suspected: "declared dead", "被判宕机";
     MoreTasks: "+{0}", "+{0}";
     RunningPlusMore: "{0} +{1}", "{0} +{1}";
     WorkerLabel: "{0}: {1}, {2} running, {3} waiting, {4} % busy", "{0}：{1}，运行 {2} 个，等待 {3} 个，利用率 {4}%";

@@ -56,7 +56,8 @@ impl Game {
     }
 
     /// Returns a player that plays the ending. With an `ending`, it plays both runs from the move
-    /// before their difference, and rests there. Otherwise it rests, and then plays the repairs.
+    /// before their difference, and rests there. Otherwise it plays the repairs or, if the
+    /// level has none, the last move again.
     pub fn ending_player(&self, ending: Option<&Ending>) -> Player {
         let level = self.level();
         let won_at = self.now();
@@ -64,13 +65,13 @@ impl Game {
         let Ok(mut session) = self.replay_in(config) else { return self.waiting_player() };
 
         let Some(Ending { difference, .. }) = ending else {
-            let end = if level.repairs.is_empty() {
-                won_at
-            } else {
-                find_end_of_turn(&mut session, level.turn, &mut Watch::default())
-            };
+            if level.repairs.is_empty() {
+                session.seek(session.inputs().last().map_or(won_at, |step| step.at));
+                return Player::for_turn(session, level.turn, won_at, None);
+            }
+            let end = find_end_of_turn(&mut session, level.turn, &mut Watch::default());
             session.seek(won_at);
-            return Player::for_turn(session, level.turn, end, Some(won_at));
+            return Player::for_turn(session, level.turn, end, None);
         };
 
         let mut rest_at = None;

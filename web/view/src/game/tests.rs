@@ -3,7 +3,7 @@
 use super::*;
 use crate::text::Lang;
 use crate::wording::caption::caption;
-use crate::wording::game::describe_difference;
+use crate::wording::game::{describe_difference, erased_entries};
 use switchyard_api::consensus::raft::{VoteRule, Why};
 use switchyard_api::exercise::{LEVELS, verify};
 use switchyard_api::scenario::{All, from_text};
@@ -366,4 +366,37 @@ fn assert_true_explanations(wins_per_level: usize) {
             assert_eq!(found, [!has_rule, has_rule], "{context}");
         }
     }
+}
+
+#[test]
+fn waiting_is_recommended_only_where_it_reaches_a_goal() {
+    for number in [5, 8, 9] {
+        assert!(!play(number, "timeout: n1").does_waiting_help(), "level {number}");
+    }
+    assert!(play(10, "send; isolate: w1").does_waiting_help());
+}
+
+#[test]
+fn time_waits_in_level_3_before_the_gateway_repeats_its_request() {
+    let cut_off = "partition: [[n1], [n2, n3]]";
+    let last_index = |turns: &str| play(3, turns).replay().view().control[0].replica.last_index.0;
+    assert_eq!(last_index(&format!("{cut_off}; send")), last_index(cut_off) + 1);
+}
+
+#[test]
+fn a_level_without_a_rule_or_repairs_replays_its_last_move() {
+    let game = play(3, SOLUTIONS[2]);
+    let mut player = game.ending_player(None);
+    assert_eq!(erased_entries(&player.frame(), Lang::En), None);
+    player.finish_turn();
+    let sentence = erased_entries(&player.frame(), Lang::En).unwrap();
+    assert!(sentence.contains("n1 truncated its log"), "{sentence}");
+}
+
+#[test]
+fn a_move_is_not_answered_with_the_election_that_came_before_the_level() {
+    let mut game = start(assignment(10));
+    let mut player = game.take_turn(parse_turn(&game, "isolate: w1")).unwrap();
+    let caption = crate::wording::caption::caption(&player.frame(), Lang::En);
+    assert!(!caption.text.contains("voted"), "{caption:?}");
 }

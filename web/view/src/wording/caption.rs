@@ -300,8 +300,12 @@ fn has_lost(frame: &Frame, node: &ControlView, event: &Event) -> bool {
     became_candidate && node.replica.role == Role::Follower && is_recent(frame, event)
 }
 
+/// Returns whether `event` is still news. It is not once the user has acted since, because the caption
+/// would seem to tell of that action's result.
 fn is_recent(frame: &Frame, event: &Event) -> bool {
-    frame.view.now.since(event.at) <= caption_duration(frame)
+    let now = frame.view.now;
+    let has_acted = frame.session().inputs().iter().any(|it| event.at < it.at && it.at <= now);
+    now.since(event.at) <= caption_duration(frame) && !has_acted
 }
 
 /// Returns the caption for a node that became leader with `granted` of `voters` votes.

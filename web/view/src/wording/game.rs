@@ -6,6 +6,7 @@ use crate::frame::Frame;
 use crate::game::Difference;
 use crate::text::{Lang, Text};
 use switchyard_api::consensus::raft::{VoteRule, Why};
+use switchyard_api::predicate::EventCategories;
 use switchyard_api::scenario::Input;
 use switchyard_api::trace::{Event, EventKind, Site};
 
@@ -93,4 +94,13 @@ fn describe_refused_vote(frame: &Frame, lang: Lang, event: &Event) -> Option<Str
         }
         _ => return None,
     })
+}
+
+/// Tells of the last time that a node has erased entries from its log, if one has.
+pub fn erased_entries(frame: &Frame, lang: Lang) -> Option<String> {
+    let trace = frame.trace();
+    let erases =
+        |event: &&Event| EventCategories::from_event(event).intersects(EventCategories::OVERWRITE);
+    let event = trace.until(frame.view.next).rev().find(erases)?;
+    Some(super::past::dated_event(frame, lang, event))
 }

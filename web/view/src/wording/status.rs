@@ -127,6 +127,11 @@ pub(super) fn describe_cuts(frame: &Frame, lang: Lang) -> Option<String> {
             lang.translate_with(Text::StatusWireCut, &[&from, &to])
         }
         _ if !can_elect(view) => lang.translate(Text::StatusNoMajoritySide).to_owned(),
+        _ if minority.is_empty()
+            && view.cuts.iter().all(|(from, to)| view.cuts.contains(&(*to, *from))) =>
+        {
+            fill_text(lang, Text::StatusWiresCut, &[&(view.cuts.len() / 2)])
+        }
         _ if minority.is_empty() => fill_text(lang, Text::ControlStatusCut, &[&view.cuts.len()]),
         _ => lang.translate_with(Text::StatusMinorityCutOff, &[&lang.join_with_and(&minority)]),
     })

@@ -42,6 +42,8 @@ pub fn ring(frame: &Frame, lang: Lang) -> ClusterState {
     state.followed_name = frame.followed_task.map(|task| frame.task_name(task)).unwrap_or_default();
     // Only Raft needs no `details`.
     state.is_raft = view.control.iter().all(|node| node.details.is_none());
+    let mistake = view.protocol.and_then(|protocol| protocol.mistake);
+    state.commits_only_own_term = state.is_raft && mistake != Some("commit_old_term");
     state.elects_by_lease = uses_lease_election(view);
     state
 }

@@ -45,8 +45,10 @@ pub struct ClusterState {
     pub followed_index: Option<u64>,
     /// The index of an entry that keeps a column of its own, such as that of the followed task.
     pub pinned_index: Option<u64>,
-    /// Whether the protocol has Raft's votes, next indexes and rule for entries of earlier terms.
+    /// Whether the protocol has Raft's votes and next indexes.
     pub is_raft: bool,
+    /// Whether Raft's rule for entries of earlier terms is on.
+    pub commits_only_own_term: bool,
     /// Whether a leader is chosen by a lease, and waits for all backups instead of a majority.
     pub elects_by_lease: bool,
     /// Whether a term or a letter says enough about an entry, so that columns may be narrow.
@@ -211,6 +213,7 @@ impl ClusterState {
             followed_index: None,
             pinned_index: None,
             is_raft: true,
+            commits_only_own_term: true,
             elects_by_lease: false,
             has_short_entries: false,
         }

@@ -201,8 +201,9 @@ fn explain_next_entry(table: &Table) -> Option<String> {
     let known = holders
         .filter(|node| state.peer(node).is_none_or(|peer| peer.match_index.0 >= index))
         .count();
-    let is_from_earlier_term =
-        table.state.is_raft && entry.term < replica.current_term && 2 * copies > voters.len();
+    let is_from_earlier_term = table.state.commits_only_own_term
+        && entry.term < replica.current_term
+        && 2 * copies > voters.len();
 
     let [index, copies, known, voters] =
         [index as usize, copies, known, voters.len()].map(|it| it.to_string());
