@@ -4,12 +4,11 @@
 use std::fs;
 
 use anyhow::{Result, ensure};
-use fantoccini::elements::Element;
 use fantoccini::key::Key;
 use serde_json::json;
 use switchyard::exercise::{self, BRIEFS};
 
-use crate::embed::{ThirdPartySite, call_figure, figure_element_html};
+use crate::embed::{ThirdPartySite, enter_figure, figure_element_html};
 use crate::exercise_maker::{expect_valid_in_class_table, value};
 use crate::export::{RECORD_DOWNLOADS, download};
 use crate::harness::{Page, scratch_dir, with_page};
@@ -142,16 +141,20 @@ async fn the_lessons_and_the_builder_lead_to_briefs_that_are_accessible_and_fit_
 #[ignore = "with --all"]
 async fn an_embedded_brief_gets_its_height_and_tells_its_host_the_code() -> Result<()> {
     with_page("brief_embed", async |page| {
-        let host = ThirdPartySite::serve("brief", "", &figure_element_html(page, "exercise=\"design-headroom\""))?;
+        let host = ThirdPartySite::serve(
+            "brief",
+            "",
+            &figure_element_html(page, "exercise=\"design-headroom\""),
+        )?;
         page.set_viewport(800, 1600).await?;
         page.client.goto(&host.server.address()).await?;
-        page.wait_for_js("the element", "!!customElements.get('switchyard-figure')").await?;
-        call_figure(page, "start()").await?;
-        let frame = page.client.execute("return document.querySelector('switchyard-figure').shadowRoot.querySelector('iframe')", vec![]).await?;
-        let id = frame.as_object().and_then(|element| element.values().next()?.as_str()).unwrap_or_default();
-        Element::from_element_id(page.client.clone(), id.to_owned().into()).enter_frame().await?;
+        enter_figure(page).await?;
         let code = solve_sale(page).await?;
-        page.wait_for_js("the frame to fit", "Math.abs(document.querySelector('.page').offsetHeight - innerHeight) < 2").await?;
+        page.wait_for_js(
+            "the frame to fit",
+            "Math.abs(document.querySelector('.page').offsetHeight - innerHeight) < 2",
+        )
+        .await?;
         page.client.enter_parent_frame().await?;
         page.wait_for_js("the code", &format!("heard.solved?.[0].code === {}", json!(code))).await
     })

@@ -22,6 +22,7 @@ mod legibility;
 mod presentation_mode;
 mod stories;
 mod scheduling_sandbox;
+mod beat;
 mod jobs;
 mod opening;
 mod loading;

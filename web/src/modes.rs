@@ -4,6 +4,7 @@
 //! [`Mode`](crate::page::Mode). Its state is private, and a line in a program's table names it; see
 //! [`crate::programs`].
 
+pub mod beat;
 pub mod brief;
 pub mod builder;
 pub mod cluster;

@@ -6,6 +6,7 @@ pub mod race;
 pub mod compare;
 pub mod protocols;
 pub mod exercise;
+pub mod game_frame;
 // Presentation mode.
 pub mod present;
 pub mod recorder;

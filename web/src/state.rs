@@ -5,6 +5,7 @@ mod direction;
 mod selection;
 pub mod storage;
 pub mod draft;
+pub mod progress;
 mod layout;
 // One workload under several sets of policies.
 pub mod race;

@@ -62,6 +62,7 @@ mod embed;
 mod exercise_editor;
 mod brief;
 mod game;
+mod beat;
 mod own_raft;
 // The scenario builder.
 mod builder;
@@ -128,6 +129,7 @@ const SECTIONS: &[Section] = &[
     exercise_editor::SECTION,
     brief::SECTION,
     game::SECTION,
+    beat::SECTION,
     own_raft::SECTION,
     builder::SECTION,
     settings::SECTION,

@@ -99,6 +99,7 @@ fn other_choices(scene: &Scene) -> Html {
         <>
             { titles(lang).nth(opening).map(|(_, title)| button("open-sandbox", title, Command::OpenBuiltin(opening))) }
             { button("open-game", scene.translate(Text::GameTitle), Command::OpenLevel(None)) }
+            <a class="plain boxed" href="#schedule" data-testid="open-beat">{ scene.translate(Text::BeatTitle) }</a>
             { button("open-own-raft", scene.translate(Text::OwnRaftTitle), Command::OwnRaft(RaftAddress::Draft(None))) }
             { button("open-jobs", scene.translate(Text::JobsTitle), Command::OpenJobs) }
             <a href={gallery} data-testid="gallery">{ scene.translate_with(Text::ChooserGallery, &[&total]) }</a>

@@ -6,13 +6,14 @@ mod view;
 
 pub use state::GameRequest;
 
+use crate::overlays::game_frame::FrameRequest;
 use crate::page::{Common, Mode, Opened, Opening, Response};
 use crate::state::draft::DraftEdit;
 use crate::state::mode::{ModeFacts, ModeRequest, Turns};
 use crate::state::picture::PictureRequest;
 use crate::state::{Command, Scene, SelectedItem};
 use serde::{Deserialize, Serialize};
-use state::{GameState, Progress, Win, level_key};
+use state::{GameState, PROGRESS, Win, level_key};
 use std::rc::Rc;
 use switchyard_api::exercise::RuleViolation;
 use switchyard_api::scenario::{Input, from_text};
@@ -89,7 +90,7 @@ fn adopt_level_of_link(link: &str, common: &mut Common) {
 /// Starts the open exercise if it is a level, with `turns` or else with those in the storage.
 fn continue_level(turns: Option<&str>, common: &mut Common) -> Option<GameState> {
     let exercise = common.ui.exercise.as_ref()?;
-    let mut state = GameState::new(&exercise.assignment, &common.address, &common.ui.storage)?;
+    let mut state = GameState::new(&exercise.assignment, &common.address)?;
     let stored = common.draft(exercise.draft_id(TURNS_KIND));
     let text = turns.or(stored.text().map(|text| &**text)).unwrap_or_default();
     state.retake_turns(text, &common.device.deadline(RETAKING_LIMIT_MS));
@@ -146,9 +147,19 @@ impl Mode for GameState {
     fn on_request(&mut self, request: &ModeRequest, common: &mut Common) -> Response {
         match request.get() {
             Some(GameRequest::GoOn) => return self.go_on(common),
-            Some(GameRequest::Hint) => self.hint_count += 1,
             Some(GameRequest::ToggleRule) => self.shows_rule = !self.shows_rule,
-            Some(GameRequest::Challenge) => self.copy_challenge(common),
+            None => {}
+        }
+        match request.get() {
+            Some(FrameRequest::Hint) => self.hint_count += 1,
+            Some(FrameRequest::ShowList(is_shown)) => {
+                self.shows_list = is_shown;
+                common.next_focus = Some(if is_shown { "game-list" } else { "game-task" });
+            }
+            Some(FrameRequest::CopyScores(text)) => {
+                common.copy_text(text + &common.address.playground_url(KEY));
+            }
+            Some(FrameRequest::Challenge) => self.copy_challenge(common),
             None => {}
         }
         Response::Done
@@ -228,6 +239,7 @@ impl GameState {
         common.player.replace(player);
         self.run_id = Some(common.player.run_id());
         self.is_waiting = common.player.is_turn_over();
+        self.shows_list = false;
 
         common.close_card();
         let ui = common.ui_mut();
@@ -301,8 +313,8 @@ impl GameState {
         common.publish_completion_code(&code);
 
         let ending = self.game.ending();
-        if ending.is_none() && common.device.prefers_reduced_motion {
-            // The end of the repairs would hide the win, so they wait for "Replay".
+        if ending.is_none() {
+            // The repairs would hide the win, so they wait for their button.
             self.show_player(self.game.waiting_player(), common);
         } else {
             self.show_move(self.game.ending_player(ending.as_ref()), common);
@@ -313,7 +325,7 @@ impl GameState {
         self.win = Some(Win { code, ending });
         self.store_turns(common);
         if let Some(index) = self.index() {
-            self.progress = Progress::record(index, moves.len(), common.storage_mut());
+            PROGRESS.record(index, moves.len(), common.storage_mut());
         }
     }
 

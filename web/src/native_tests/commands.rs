@@ -1,11 +1,13 @@
 //! Random commands of every kind, whether or not a control offers them at the time.
 
 use super::browser::Browser;
+use crate::modes::beat::BeatRequest;
 use crate::modes::brief::BriefRequest;
 use crate::modes::builder::{BuildRequest, SystemPart};
 use crate::modes::game::GameRequest;
 use crate::modes::jobs::{JobsRequest, PracticeRequest, SettingField};
 use crate::modes::script::ScriptRequest;
+use crate::overlays::game_frame::FrameRequest;
 use crate::state::cluster::{ClusterDump, DumpSource};
 use crate::state::draft::{DraftEdit, DraftId};
 use crate::state::offer::SaveCommand;
@@ -180,7 +182,7 @@ fn page_commands(rng: &mut Rng) -> Vec<Command> {
         Command::Record(pick(rng, &recorder_requests)),
         Command::Draft(DraftId::new("other", ""), DraftEdit::Type("text".into())),
         // The request of a mode that has closed.
-        Command::to_mode(GameRequest::Hint),
+        Command::to_mode(FrameRequest::Hint),
     ]
 }
 
@@ -225,13 +227,19 @@ fn mode_requests(rng: &mut Rng, mode: &str) -> Vec<Command> {
         requests.into_iter().map(Command::to_mode).collect()
     }
     let edit = Box::new(Edit::set_from_text("until", &format!("{}s", 20 + rng.below(9))));
+    let frame_requests = [
+        FrameRequest::Hint,
+        FrameRequest::ShowList(rng.below(2) == 0),
+        FrameRequest::CopyScores(String::new()),
+        FrameRequest::Challenge,
+    ];
     match mode {
-        "game" => all([
-            GameRequest::GoOn,
-            GameRequest::Hint,
-            GameRequest::ToggleRule,
-            GameRequest::Challenge,
-        ]),
+        "game" => [all([GameRequest::GoOn, GameRequest::ToggleRule]), all(frame_requests)].concat(),
+        "beat" => {
+            let option = BeatRequest::Move(rng.below(6) as usize);
+            let others = all([BeatRequest::Open(rng.below(11) as usize), BeatRequest::Reveal]);
+            [all([option; 8]), others, all(frame_requests)].concat()
+        }
         "builder" => all([
             BuildRequest::Select(SystemPart::Clients),
             BuildRequest::CloseSheet,

@@ -20,12 +20,14 @@ use switchyard_view::actions::{ACTIONS, Verb};
 /// The number of steps of a sequence.
 const STEP_COUNT: u64 = 16;
 
-const URLS: [&str; 14] = [
+const URLS: [&str; 16] = [
     "play/",
     "play/#convoy-fcfs",
     "play/#story=raft&step=3",
     "play/#game=1",
     "play/#game=2&student=ada",
+    "play/#schedule=1&moves=DE",
+    "play/?exercise=beat-three-queues&student=ada",
     "play/#jobs",
     "play/#build",
     "play/#write=queue",
@@ -317,7 +319,7 @@ fn state_of(browser: &Browser) -> String {
     let mode = &ui.mode;
     match mode.key {
         // The address names these alone. Their drafts are checked with the rest of the work.
-        "own-raft" | "cluster" | "story" | "game" | "brief" => {
+        "own-raft" | "cluster" | "beat" | "story" | "game" | "brief" => {
             format!("{} {:?}", mode.key, mode.fragment.as_deref().filter(|_| mode.key != "brief"))
         }
         "jobs" if mode.fragment.is_some() => format!("{:?}", mode.fragment),

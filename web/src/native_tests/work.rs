@@ -103,7 +103,7 @@ impl Kind {
             }
             Self::Raft if mode != "own-raft" => follow_fragment(browser, "raft"),
             Self::AppliedScenario | Self::ScenarioDraft
-                if ["own-raft", "cluster"].contains(&mode) =>
+                if ["own-raft", "cluster", "beat"].contains(&mode) =>
             {
                 browser.send(Command::CloseMode)
             }

@@ -72,7 +72,7 @@ pub fn sidebar(scene: &Scene, active: &ActiveExercise) -> Html {
             <div class="say">
                 <p>{ file.task.translate(language_tag) }</p>
                 if !rule.is_empty() { <p data-testid="task-rule"><b>{ scene.translate(Text::GameRuleChanged) }</b>{ " " }{ rule }</p> }
-                { student(scene, active) }
+                { student(scene, active.assignment.student().unwrap_or_default()) }
                 if let Some(code) = earlier_code { { solved_notice(scene, Text::SolvedEarlier, &code) } }
             </div>
             <ol class="goals">
@@ -128,8 +128,8 @@ fn goal(scene: &Scene, status: GoalStatus, goal: &Goal, predicate: &Predicate) -
 }
 
 /// Renders the student's ID, as an editable field if the URL requires the student to enter one.
-pub fn student(scene: &Scene, active: &ActiveExercise) -> Html {
-    let id = active.assignment.student().unwrap_or_default().to_owned();
+pub fn student(scene: &Scene, id: &str) -> Html {
+    let id = id.to_owned();
     if !page_url::current().prompts_for_student_id() {
         return html! { if !id.is_empty() { <small data-testid="student">{ scene.translate_with(Text::ExerciseForStudent, &[&id]) }</small> } };
     }

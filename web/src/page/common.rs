@@ -150,6 +150,13 @@ impl Common {
         self.ask(Effect::Copy { text: url, on_success, on_failure });
     }
 
+    /// Copies `text` to the clipboard, and says whether that has worked.
+    pub fn copy_text(&mut self, text: String) {
+        let [on_success, on_failure] =
+            [Text::EmbedDialogCopied, Text::ExerciseNotCopied].map(|it| self.translate(it));
+        self.ask(Effect::Copy { text, on_success, on_failure });
+    }
+
     /// Sends an event with these `fields` to the page that embeds this one.
     pub fn post_event(&mut self, fields: Vec<(&'static str, String)>) {
         self.ask(Effect::Post(HostMessage::Event(fields)));

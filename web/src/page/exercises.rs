@@ -88,13 +88,18 @@ impl Common {
         self.player.set_playing(true);
     }
 
-    /// Sets the student ID and restarts the exercise, because the ID determines its seed.
-    pub(super) fn set_student(&mut self, id: &str) {
+    /// Keeps the student ID that the user has typed.
+    pub fn store_student(&mut self, id: &str) {
         self.storage_mut().set(STUDENT_ID_KEY, id);
         self.read_student();
         if let Some(options) = &mut self.embedding.options {
             options.student = Some(id.to_owned());
         }
+    }
+
+    /// Sets the student ID and restarts the exercise, because the ID determines its seed.
+    pub(super) fn set_student(&mut self, id: &str) {
+        self.store_student(id);
         if let Some(exercise) = self.ui.exercise.clone() {
             let attempt = exercise.for_next_student(id, self.storage_mut());
             self.ui_mut().exercise = Some(Rc::new(attempt));

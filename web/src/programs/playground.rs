@@ -6,7 +6,7 @@ mod view;
 use super::mounting::{HAND_OVER_FUNCTION, mount_point, prepare};
 use crate::app::jobs::Jobs;
 use crate::app::{App, Frontend, Msg, Props};
-use crate::modes::{brief, builder, cluster, game, jobs, own_raft, script, story};
+use crate::modes::{beat, brief, builder, cluster, game, jobs, own_raft, script, story};
 use crate::page::hand_over::State;
 use crate::page::{Answer, Common, Effect, Job, Opener, Page, Program};
 use crate::state::exercise::ActiveExercise;
@@ -26,6 +26,7 @@ use yew::{Html, Renderer};
 const MODES: &[Opener] = &[
     story::open,
     own_raft::open,
+    beat::open,
     cluster::open,
     jobs::open,
     game::open,

@@ -41,9 +41,9 @@ pub fn action_for(event: &KeyboardEvent) -> Option<&'static Action> {
 }
 
 /// Returns whether the keyboard shortcut for `action` is enabled. The run's shortcuts are disabled
-/// while the cluster view or a student's Raft hides it.
+/// while the cluster view, a student's Raft or the game of scheduling hides it.
 pub fn allows_shortcut(action: &Action) -> bool {
-    !(browser::element_exists("cluster") || browser::element_exists("own-raft"))
+    !["cluster", "own-raft", "beat"].into_iter().any(browser::element_exists)
         || ["help", "palette", "language", "share", "back"].contains(&action.key)
 }
 

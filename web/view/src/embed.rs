@@ -21,7 +21,7 @@ use crate::speed::Speed;
 use crate::text::Lang;
 use crate::theme::Theme;
 use switchyard_api::clock::{Duration, Time};
-use switchyard_api::exercise::Assignment;
+use switchyard_api::exercise::{Assignment, beat};
 use switchyard_api::link::{self, RunLink};
 use switchyard_api::scenario::RunConfig;
 use switchyard_api::subject::PictureKind;
@@ -277,7 +277,9 @@ impl EmbedOptions {
 
     /// Opens the scenario, or that of the exercise, at its starting time.
     fn open_scenario(&self) -> Result<Player, Message> {
-        let (config, exercise_start) = match &self.exercise {
+        // A level of "Can you beat the scheduler?" has runs of its own.
+        let exercise = self.exercise.as_ref().filter(|key| beat::index_of(key).is_none());
+        let (config, exercise_start) = match exercise {
             Some(text) => {
                 let assignment = with_bilingual_error(|| Assignment::parse(text))?
                     .for_student(self.student.as_deref().unwrap_or_default());

@@ -59,6 +59,7 @@ pub mod game;
 pub mod wording;
 pub mod script;
 pub mod drawing;
+pub mod beat;
 pub mod chart;
 pub mod layout;
 pub mod builder;

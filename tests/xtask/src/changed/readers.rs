@@ -29,7 +29,8 @@ const BOOK_TESTS: &[&str] = &[
 ];
 
 /// The exceptions to [`ONLY_READERS`]. A library embeds these files, so they choose every test.
-pub const COMPILED_IN: &[&str] = &["static/learn/exercises", "static/styles/rows.css"];
+pub const COMPILED_IN: &[&str] =
+    &["static/learn/beat", "static/learn/exercises", "static/styles/rows.css"];
 
 /// The paths that go into no library. Only these tests and the [`EXTRA_READERS`] depend on them.
 pub const ONLY_READERS: &[Row] = &[

@@ -4,7 +4,7 @@
 use crate::book::read_chapters;
 use crate::learn::{self, element::escape_xml};
 use anyhow::Result;
-use switchyard_api::exercise::{Assignment, BRIEFS, CODE_EXERCISES, LEVELS};
+use switchyard_api::exercise::{Assignment, BRIEFS, CODE_EXERCISES, LEVELS, beat};
 use switchyard_view::text::Lang;
 
 /// Returns the form's HTML, hidden until its script runs. The HTML is a single line, so that
@@ -34,13 +34,13 @@ pub fn form(lang: Lang) -> Result<String> {
         translate("A lesson's exercise", "某一课的练习"),
         translate("A code exercise", "编程练习"),
         translate("A design brief", "设计题"),
-        translate("A level of the game", "游戏关卡"),
+        translate("A level of a game", "游戏关卡"),
         translate("An exercise of your own", "自己编写的练习"),
     );
     let lesson = format!("<select name=\"lesson\" data-testid=\"scorm-lesson\">{options}</select>");
     let coding = exercise_select("coding", CODE_EXERCISES, lang);
     let brief = exercise_select("brief", BRIEFS, lang);
-    let level = exercise_select("level", LEVELS, lang);
+    let level = exercise_select("level", &[LEVELS, &beat::SOURCES].concat(), lang);
     let link = "<input name=\"link\" type=\"text\" required spellcheck=\"false\" data-testid=\"scorm-link\">";
     let title = "<input name=\"heading\" type=\"text\" required maxlength=\"100\" data-testid=\"scorm-title\">";
 
@@ -71,7 +71,11 @@ pub fn form(lang: Lang) -> Result<String> {
 /// Returns the drop-down list `name`, with the titles of the built-in `exercises`.
 fn exercise_select(name: &str, exercises: &[(&str, &str)], lang: Lang) -> String {
     let options = exercises.iter().filter_map(|(key, _)| {
-        let title = escape_xml(Assignment::builtin(key)?.file().title.translate(lang.code()));
+        let title = match beat::index_of(key) {
+            Some(index) => beat::levels()[index].texts.title.clone(),
+            None => Assignment::builtin(key)?.file().title.clone(),
+        };
+        let title = escape_xml(title.translate(lang.code()));
         Some(format!("<option value=\"{key}\">{title}</option>"))
     });
     let options: String = options.collect();

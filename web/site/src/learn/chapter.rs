@@ -2,7 +2,7 @@
 //! `{{...}}`, inserts a number measured in a simulation run.
 
 use super::element::{Element, replace_blocks, replace_elements};
-use super::exercise::{ExerciseSpec, brief_list};
+use super::exercise::{ExerciseSpec, brief_list, level_box};
 use super::history::prediction::{self, Prediction};
 use super::history::puzzle;
 use super::question::Question;
@@ -71,6 +71,8 @@ pub fn expand_chapter(key: &str, markdown: &str, runs: &RunCache, lang: Lang) ->
         }
     })?;
 
+    let text = replace_blocks(&text, "level", |block| level_box(block.trim(), lang))?;
+
     Ok(snippets
         .iter()
         .enumerate()
@@ -109,7 +111,7 @@ fn mask_code(text: &str) -> (String, Vec<String>) {
                 break;
             }
         }
-        out += &if ["question", prediction::FENCE_LABEL, "exercise"].contains(&kind) {
+        out += &if ["question", prediction::FENCE_LABEL, "exercise", "level"].contains(&kind) {
             block
         } else {
             hide(block)

@@ -7,7 +7,7 @@ use super::lessons_folder;
 use anyhow::{Context as _, Error, Result, ensure};
 use serde::Deserialize;
 use std::fs;
-use switchyard_api::exercise::{Assignment, BRIEFS};
+use switchyard_api::exercise::{Assignment, BRIEFS, beat};
 use switchyard_api::scenario::{Step, from_text};
 use switchyard_view::builder::brief::goal_label;
 use switchyard_view::text::Lang;
@@ -134,6 +134,23 @@ pub(super) fn brief_list(lang: Lang) -> Result<String> {
         );
     }
     Ok(format!("<div class=\"path briefs\"><ol>{items}</ol></div>"))
+}
+
+/// Returns the HTML section of the level `key` of "Can you beat the scheduler?". It is no exercise of
+/// the lesson, so the page keeps no code of it.
+pub(super) fn level_box(key: &str, lang: Lang) -> Result<String> {
+    let index = beat::index_of(key).with_context(|| format!("there is no level {key:?}"))?;
+    let task = escape_xml(beat::levels()[index].texts.task.translate(lang.tag()));
+    Ok(format!(
+        "<section class=\"level\"><p class=\"kind\">{}</p>\
+         <switchyard-figure exercise=\"{key}\" language=\"{}\"><p>{} {task}</p></switchyard-figure>\
+         <p class=\"open\"><a href=\"[[root]]play/index.html#schedule={}\">{}</a></p></section>",
+        lang.pick("Try it first", "先试一试"),
+        lang.tag(),
+        lang.pick("In this short game, you are the scheduler.", "在这个小游戏里，你就是调度器。"),
+        index + 1,
+        UiText::OpenInPlayground.translate(lang),
+    ))
 }
 
 /// Returns an exercise's HTML section: a figure that shows `task` until started, a link to the

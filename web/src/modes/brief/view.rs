@@ -77,7 +77,7 @@ fn task(scene: &Scene, state: &BriefState) -> Html {
             <small>{ kind }</small>
             <h2>{ scene.ui.title(&scene.frame) }</h2>
             <p>{ state.assignment.file().task.translate(lang.tag()) }</p>
-            { scene.ui.exercise.as_ref().map(|exercise| student(scene, exercise)) }
+            { scene.ui.exercise.as_ref().map(|exercise| student(scene, exercise.assignment.student().unwrap_or_default())) }
         </div>
     }
 }

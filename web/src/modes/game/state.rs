@@ -1,6 +1,7 @@
-//! The state of a level that is being played, and the progress that the browser keeps.
+//! The state of a level that is being played.
 
 use crate::address::Address;
+use crate::state::progress::Progress;
 use crate::state::storage::Storage;
 use std::rc::Rc;
 use switchyard_api::clock::Time;
@@ -8,20 +9,16 @@ use switchyard_api::exercise::{Assignment, LEVELS};
 use switchyard_api::scenario::{Step, from_text};
 use switchyard_view::game::{Ending, Game, Outcome};
 
-/// Local storage key for the best result of each built-in level, as `KEY=MOVES` with spaces between.
-const PROGRESS_KEY: &str = "game.v1";
+/// The fewest moves with which each built-in level has been solved.
+pub const PROGRESS: Progress = Progress::new("game.v1", LEVELS);
 
 /// A request of the game's own controls. Moves, undo and a restart are the page's usual commands.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum GameRequest {
     /// Lets time go on, or replays the ending.
     GoOn,
-    /// Shows the next hint.
-    Hint,
     /// Switches between the two runs of the ending, on a screen that fits only one.
     ToggleRule,
-    /// Copies a link to the level with the player's score.
-    Challenge,
 }
 
 /// A level with what the page shows of it.
@@ -45,8 +42,8 @@ pub struct GameState {
     pub shows_rule: bool,
     /// The number of moves of the friend who sent the link.
     pub challenge: Option<usize>,
-    /// The best results in this browser.
-    pub progress: Progress,
+    /// Whether the list of levels stands in place of the picture.
+    pub shows_list: bool,
 }
 
 /// The result of a level that has been won.
@@ -60,7 +57,7 @@ pub struct Win {
 
 impl GameState {
     /// Starts the level of `assignment`. Returns `None` if the assignment is no level.
-    pub fn new(assignment: &Rc<Assignment>, address: &Address, storage: &Storage) -> Option<Self> {
+    pub fn new(assignment: &Rc<Assignment>, address: &Address) -> Option<Self> {
         let challenge = address.parameter("beat").and_then(|count| count.parse::<u8>().ok());
         Some(Self {
             game: Game::new(Rc::clone(assignment))?,
@@ -72,7 +69,7 @@ impl GameState {
             win: None,
             shows_rule: true,
             challenge: challenge.filter(|count| *count > 0).map(usize::from),
-            progress: Progress::load(storage),
+            shows_list: false,
         })
     }
 
@@ -107,50 +104,7 @@ impl GameState {
     }
 }
 
-/// The fewest moves with which each level of [`LEVELS`] has been solved.
-#[derive(Clone, Debug)]
-pub struct Progress(Vec<Option<usize>>);
-
-impl Progress {
-    /// Reads the progress from the browser's storage.
-    pub fn load(storage: &Storage) -> Self {
-        let stored = storage.get(PROGRESS_KEY).map_or("", |text| text);
-        let best = |key: &str| {
-            stored
-                .split(' ')
-                .find_map(|item| item.strip_prefix(key)?.strip_prefix('=')?.parse().ok())
-        };
-        Self(LEVELS.iter().map(|(key, _)| best(key)).collect())
-    }
-
-    /// Stores a solution of the level at `index`, and returns the progress of all tabs with it.
-    pub fn record(index: usize, move_count: usize, storage: &mut Storage) -> Self {
-        let mut progress = Self::load(storage);
-        progress.0[index] = Some(progress.best(index).map_or(move_count, |it| it.min(move_count)));
-
-        let mut stored = String::new();
-        for ((key, _), best) in LEVELS.iter().zip(&progress.0) {
-            if let Some(best) = best {
-                stored += &format!("{key}={best} ");
-            }
-        }
-        storage.set(PROGRESS_KEY, stored.trim_end());
-        progress
-    }
-
-    /// Returns the best result of the level at `index`, if it has been solved.
-    pub fn best(&self, index: usize) -> Option<usize> {
-        self.0[index]
-    }
-
-    /// Returns the index of the first level without a solution.
-    pub fn first_unsolved(&self) -> Option<usize> {
-        self.0.iter().position(Option::is_none)
-    }
-}
-
 /// Returns the key of the level at `index`, or else of the first unsolved one.
 pub fn level_key(index: Option<usize>, storage: &Storage) -> &'static str {
-    let requested = index.and_then(|index| LEVELS.get(index));
-    requested.unwrap_or_else(|| &LEVELS[Progress::load(storage).first_unsolved().unwrap_or(0)]).0
+    LEVELS[PROGRESS.level_to_open(index, storage)].0
 }

@@ -6,15 +6,16 @@ mod sidebar;
 
 use crate::browser;
 use crate::modes::game::state::{GameRequest, GameState};
+use crate::overlays::game_frame::{self, FrameRequest, button};
 use crate::stage::caption::Caption;
 use crate::stage::picture::picture;
 use crate::state::action::picture_offers;
 use crate::state::{Command, Scene};
-use crate::widgets::icons::icon;
-use crate::widgets::stylesheet::Stylesheet;
 use switchyard_view::game::Outcome;
+use switchyard_view::own_raft::RaftAddress;
 use switchyard_view::text::Text;
 use switchyard_view::wording::game::move_label;
+use switchyard_view::wording::past::dated;
 use yew::{Html, html};
 
 /// Renders the level of `state`.
@@ -24,16 +25,24 @@ pub fn game(scene: &Scene, state: &GameState) -> Html {
         Outcome::Won => "won",
         Outcome::Lost | Outcome::OutOfTime => "lost",
     };
+    let levels = sidebar::levels(scene, state);
+    let own_raft = Some(Command::OwnRaft(RaftAddress::Draft(None)));
+    let onward = button(scene, "game-own-raft", Text::OwnRaftTitle, own_raft);
+    let list = levels.as_ref().and_then(|levels| levels.list(scene, onward));
     let runs = ending::compared_runs(scene, state);
     let stage = runs.unwrap_or_else(|| picture(scene));
     html! {
-        <div class="game" id="level" data-testid="game" data-outcome={outcome} data-waiting={state.is_waiting.to_string()}>
-            <Stylesheet text={include_str!("style.css")} />
-            { sidebar::sidebar(scene, state) }
-            <section class="game-stage" id="stage" data-testid="stage" aria-label={scene.translate(Text::Stage)} tabindex="-1">
-                { stage }
-                <div class="game-line">{ narration(scene, state) }{ send_button(scene, state) }</div>
-            </section>
+        <div class="game" id="level" data-testid="game" data-outcome={outcome} data-waiting={state.is_waiting.to_string()} data-waiting-helps={state.game.does_waiting_help().then_some("")}>
+            { game_frame::stylesheet(include_str!("style.css")) }
+            { sidebar::sidebar(scene, state, levels.as_ref()) }
+            if let Some(list) = list {
+                { list }
+            } else {
+                <section class="game-stage" id="stage" data-testid="stage" aria-label={scene.translate(Text::Stage)} tabindex="-1">
+                    { stage }
+                    <div class="game-line">{ narration(scene, state) }{ send_button(scene, state) }</div>
+                </section>
+            }
             { bar(scene, state) }
         </div>
     }
@@ -44,7 +53,9 @@ fn narration(scene: &Scene, state: &GameState) -> Html {
     let sentence = |text| scene.translate(text).to_owned();
     let [first, second, lesson] = match state.shown_outcome() {
         Outcome::Won => ending::explanation(scene, state),
-        Outcome::Lost => [sentence(Text::GameLost), String::new(), String::new()],
+        Outcome::Lost => {
+            [broken_goal(scene, state), sentence(Text::GameUndoOrRestart), String::new()]
+        }
         Outcome::OutOfTime => [sentence(Text::GameOutOfTime), String::new(), String::new()],
         Outcome::Open if state.game.has_begun() => Default::default(),
         Outcome::Open => {
@@ -52,7 +63,8 @@ fn narration(scene: &Scene, state: &GameState) -> Html {
                 if browser::is_touch_device() { Text::GameTapNode } else { Text::GameClickNode };
             let may_draw = picture_offers(&scene.frame, &scene.ui, "partition");
             let draw = if may_draw { sentence(Text::GameDrawLine) } else { String::new() };
-            [sentence(click), draw, special_rule(scene).map(sentence).unwrap_or_default()]
+            let notes = special_rule(scene).into_iter().chain([Text::GameDashedEntries]);
+            [sentence(click), draw, scene.ui.lang.join_sentences(notes.map(sentence))]
         }
     };
     if first.is_empty() && second.is_empty() {
@@ -63,6 +75,14 @@ fn narration(scene: &Scene, state: &GameState) -> Html {
             <p data-testid="game-words"><strong>{ first }</strong>{ " " }{ second }<small>{ lesson }</small></p>
         </div>
     }
+}
+
+/// Says which goal the run has broken, and when.
+fn broken_goal(scene: &Scene, state: &GameState) -> String {
+    let file = state.game.assignment().file();
+    let Some((index, at)) = state.game.grade().broken else { return String::new() };
+    let goal = file.never[index].description(scene.ui.lang.tag());
+    dated(scene.ui.lang, at, &scene.translate_with(Text::GameLost, &[goal]))
 }
 
 /// Returns what a player who knows the sandbox would not expect of this level.
@@ -83,17 +103,6 @@ fn send_button(scene: &Scene, state: &GameState) -> Option<Html> {
     is_offered.then(|| button(scene, "send-task", Text::SendTask, Some(Command::SendTask)))
 }
 
-/// Renders a button, which is disabled without a `command`.
-fn button(scene: &Scene, test_id: &'static str, label: Text, command: Option<Command>) -> Html {
-    let is_disabled = command.is_none();
-    let onclick = command.map(|command| scene.command_callback(command));
-    html! {
-        <button class="plain boxed" data-testid={test_id} aria-disabled={is_disabled.to_string()} {onclick}>
-            { icon(test_id) }<span>{ scene.translate(label) }</span>
-        </button>
-    }
-}
-
 /// Renders the bar with undo, the moves and their par, and the button that lets time go on.
 fn bar(scene: &Scene, state: &GameState) -> Html {
     let game = &state.game;
@@ -103,35 +112,32 @@ fn bar(scene: &Scene, state: &GameState) -> Html {
     let ending = state.win.as_ref().and_then(|win| win.ending.as_ref());
     let marked = ending.and_then(|it| it.difference.as_ref()).map(|it| it.move_index);
 
-    let mut labels: Vec<_> = moves.iter().map(|step| move_label(lang, &step.input)).collect();
-    if is_open {
-        labels.push(scene.translate(Text::GameYourMove).to_owned());
+    let mut labels = Vec::new();
+    for (index, step) in moves.iter().enumerate() {
+        labels.push((move_label(lang, &step.input), marked == Some(index)));
     }
-    let items = labels.into_iter().enumerate().map(|(index, label)| {
-        let class = (index == moves.len()).then_some("game-open");
-        html! { <li {class} aria-current={(marked == Some(index)).then_some("step")}><span>{ label }</span></li> }
-    });
 
     let (go_on, status) = match state.shown_outcome() {
         Outcome::Won if !state.is_waiting => (Text::GameSkip, None),
         Outcome::Won if ending.is_some() => (Text::GameReplayBoth, None),
+        Outcome::Won if !game.level().repairs.is_empty() => (Text::GameRecover, None),
         Outcome::Won => (Text::GameReplay, None),
         Outcome::Open if !state.is_waiting => (Text::GameSkip, Some(Text::GamePlays)),
+        Outcome::Open if game.has_begun() && !scene.frame.view.messages.is_empty() => {
+            (Text::GameGoOn, Some(Text::GameFrozen))
+        }
         Outcome::Open => (Text::GameGoOn, Some(Text::GameWaits)),
         Outcome::Lost | Outcome::OutOfTime => (Text::GameGoOn, None),
     };
-    let has_replay = ending.is_some() || !game.level().repairs.is_empty();
-    let can_go_on = is_open || state.win.is_some() && has_replay;
+    let can_go_on = is_open || state.win.is_some();
     // A click on "Skip" that arrives after the end of the turn must not begin another one.
     let command =
         if state.is_waiting { Command::to_mode(GameRequest::GoOn) } else { Command::Play(false) };
-    let challenge = Some(Command::to_mode(GameRequest::Challenge));
+    let challenge = Some(Command::to_mode(FrameRequest::Challenge));
 
     html! {
         <div class="game-bar">
-            { button(scene, "undo", Text::Undo, game.has_begun().then_some(Command::Undo)) }
-            { button(scene, "game-again", Text::ExerciseRestart, game.has_begun().then_some(Command::Reset)) }
-            <ol class="game-moves" data-testid="game-moves" aria-label={scene.translate(Text::GameMoves)}>{ for items }</ol>
+            { game_frame::history(scene, game.has_begun(), labels, is_open) }
             <p class="game-par">
                 <b>{ format_moves(scene, moves.len()) }</b>
                 <span>{ scene.translate_with(Text::GamePar, &[&game.level().par.to_string()]) }</span>

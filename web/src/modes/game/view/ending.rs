@@ -6,7 +6,7 @@ use crate::state::{Command, Scene};
 use switchyard_diagram::svg::FONT_FAMILY;
 use switchyard_view::frame::Frame;
 use switchyard_view::text::Text;
-use switchyard_view::wording::game::describe_difference;
+use switchyard_view::wording::game::{describe_difference, erased_entries};
 use yew::{Html, html};
 
 /// Renders both runs, if the level has been won and has a rule.
@@ -50,7 +50,10 @@ pub(super) fn explanation(scene: &Scene, state: &GameState) -> [String; 3] {
     let lang = scene.ui.lang;
     let lesson = state.game.assignment().file().ending.say.translate(lang.tag()).to_owned();
     let difference = state.win.as_ref().and_then(|win| win.ending.as_ref()?.difference.as_ref());
-    let Some(difference) = difference else { return [String::new(), lesson, String::new()] };
+    let Some(difference) = difference else {
+        // The picture cannot show an entry that is gone.
+        return [erased_entries(&scene.frame, lang).unwrap_or_default(), lesson, String::new()];
+    };
 
     let run = scene.frame.protocol_frames.get(usize::from(difference.has_rule));
     let [introduction, decision] =
