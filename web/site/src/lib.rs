@@ -12,6 +12,7 @@ pub mod stills; // static images of runs
 mod miniature;
 mod poster;
 pub mod featured;
+pub mod subjects;
 pub mod landing;
 pub mod gallery;
 pub mod homework;

@@ -131,6 +131,7 @@ fn write_assets(out: &Path) -> Result<Vec<(&'static str, String)>> {
         "styles/rows.css",
         "styles/headline.css",
         "landing/landing.css",
+        "landing/subjects.css",
         "landing/hero.css",
         "landing/gallery.css",
     ])?;
