@@ -6,7 +6,7 @@ use serde_json::json;
 use switchyard::exercise::beat::{self, Level, Play};
 use switchyard::exercise::student_id_in_code;
 
-use crate::embed::{ThirdPartySite, enter_figure, figure_element_html};
+use crate::embed::{ThirdPartySite, figure_element_html, start_and_enter_figure};
 use crate::harness::{Page, with_page};
 use crate::resilience::expect_accessible;
 use crate::sharing::copy_share_link;
@@ -129,7 +129,7 @@ async fn an_embedded_level_reports_a_code_with_the_students_id() -> Result<()> {
         let figure = figure_element_html(page, "exercise=\"beat-queue\" student=\"s1\"");
         let host = ThirdPartySite::serve("beat", "", &figure)?;
         page.client.goto(&host.server.address()).await?;
-        enter_figure(page).await?;
+        start_and_enter_figure(page).await?;
         play_optimally(page, &beat::levels()[0], Device::Mouse).await?;
         ensure!(page.text("game-next").await?.is_none());
 

@@ -8,7 +8,7 @@ use fantoccini::key::Key;
 use serde_json::json;
 use switchyard::exercise::{self, BRIEFS};
 
-use crate::embed::{ThirdPartySite, enter_figure, figure_element_html};
+use crate::embed::{ThirdPartySite, figure_element_html, start_and_enter_figure};
 use crate::exercise_maker::{expect_valid_in_class_table, value};
 use crate::export::{RECORD_DOWNLOADS, download};
 use crate::harness::{Page, scratch_dir, with_page};
@@ -148,7 +148,7 @@ async fn an_embedded_brief_gets_its_height_and_tells_its_host_the_code() -> Resu
         )?;
         page.set_viewport(800, 1600).await?;
         page.client.goto(&host.server.address()).await?;
-        enter_figure(page).await?;
+        start_and_enter_figure(page).await?;
         let code = solve_sale(page).await?;
         page.wait_for_js(
             "the frame to fit",

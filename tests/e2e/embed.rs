@@ -360,20 +360,8 @@ async fn enter_figure(page: &Page) -> Result<()> {
 }
 
 /// Starts the page's figure, and makes its frame the one that the test acts in.
-pub async fn enter_figure(page: &Page) -> Result<()> {
+pub async fn start_and_enter_figure(page: &Page) -> Result<()> {
     page.wait_for_js("the element", "!!customElements.get('switchyard-figure')").await?;
     call_figure(page, "start()").await?;
-    let frame = page
-        .client
-        .execute(
-            "return document.querySelector('switchyard-figure').shadowRoot.querySelector('iframe')",
-            vec![],
-        )
-        .await?;
-    let id =
-        frame.as_object().and_then(|element| element.values().next()?.as_str()).unwrap_or_default();
-    fantoccini::elements::Element::from_element_id(page.client.clone(), id.to_owned().into())
-        .enter_frame()
-        .await?;
-    Ok(())
+    enter_figure(page).await
 }

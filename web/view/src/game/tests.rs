@@ -397,6 +397,6 @@ fn a_level_without_a_rule_or_repairs_replays_its_last_move() {
 fn a_move_is_not_answered_with_the_election_that_came_before_the_level() {
     let mut game = start(assignment(10));
     let mut player = game.take_turn(parse_turn(&game, "isolate: w1")).unwrap();
-    let caption = crate::wording::caption::caption(&player.frame(), Lang::En);
+    let caption = caption(&player.frame(), Lang::En);
     assert!(!caption.text.contains("voted"), "{caption:?}");
 }
