@@ -15,9 +15,9 @@
   // These listeners are on the document, because the still can be clicked before the rest of the page has arrived.
   document.addEventListener("click", ({ target }) => {
     if (!(target instanceof Element) || !target.closest(".stand-in")) return;
-    // A button has the same test ID in the program, and a part of the picture the same token.
+    // A button has the same test ID in the program, and a node or a worker the same token.
     const attribute = target.closest("button") ? "data-testid" : "data-touch";
-    const value = target.closest(`[${attribute}]`)?.getAttribute(attribute);
+    const value = target.closest("button, [data-touch^=replica], [data-touch^=worker]")?.getAttribute(attribute);
     if (value) {
       clicked.push(`[${attribute}="${value}"]`);
       document.querySelector(".stand-in .status span")?.removeAttribute("hidden");

@@ -10,6 +10,7 @@ const CLUSTER_PICTURE_SCENARIOS = [
   "first-election",
   "growing",
   "leader-crash",
+  "live-cluster",
   "partition",
   "pre-vote",
   "raft-sandbox",
@@ -33,7 +34,7 @@ const STAGE_ONLY_SCENARIOS = [
 /** The values of `story` that name the opening story. */
 const OPENING_STORY = ["", "raft"];
 /** The views that are no panels. */
-const PICTURE_VIEWS = ["stage", "headline", "subject", "main"];
+const PICTURE_VIEWS = ["stage", "headline", "subject", "main", "overview"];
 /** The length of the longest link that is read. One that names a built-in scenario by its key is far shorter. */
 const LINK_LENGTH_MAX = 4_000;
 

@@ -79,21 +79,86 @@ async fn hero_figure_plays_unless_motion_is_reduced() -> Result<()> {
 }
 
 #[tokio::test]
-async fn the_figure_is_usable_without_scrolling_and_links_to_the_experiment() -> Result<()> {
+async fn the_first_screen_has_six_entrances_pause_and_few_words() -> Result<()> {
     with_page("first_page_fold", async |page| {
-        let wait_until_visible = async |ids: &str| {
+        let is_all_visible = format!(
+            "const figure = document.querySelector('switchyard-figure').getBoundingClientRect();
+            const inside = ['narration', 'play', 'lead-do', 'send-burst']
+                .map((id) => {FIGURE_DOCUMENT}.querySelector(`[data-testid=${{id}}]`).getBoundingClientRect());
+            const entrances = [...document.querySelectorAll('.ways a')].map((it) => it.getBoundingClientRect());
+            return inside.every((box) => box.height > 0 && box.bottom <= figure.height)
+                && entrances.length === 6 && entrances.every((box) => box.bottom <= innerHeight)"
+        );
+        for (width, height) in [(390, 664), (1366, 650)] {
+            page.set_viewport(width, height).await?;
+            page.load("").await?;
+            wait_in_figure(page, "[data-playing=true] [data-role=leader]").await?;
+            let fits = page.evaluate::<bool>(&is_all_visible, Vec::new()).await?;
+            ensure!(fits, "something is below the fold at {width} × {height}");
+        }
+
+        let count_words = format!(
+            "let count = 0;
+            for (const root of [document, {FIGURE_DOCUMENT}]) {{
+                const texts = root.createTreeWalker(root.body, NodeFilter.SHOW_TEXT);
+                while (texts.nextNode()) {{
+                    const parent = texts.currentNode.parentElement;
+                    const box = parent.getBoundingClientRect();
+                    const isSeen = parent.checkVisibility() && box.width > 1 && box.top >= 0 && box.top < innerHeight;
+                    if (isSeen) count += texts.currentNode.data.match(/[\\p{{L}}\\p{{N}}]+/gu)?.length ?? 0;
+                }}
+            }}
+            return count"
+        );
+        let count = page.evaluate::<usize>(&count_words, Vec::new()).await?;
+        ensure!((80..=130).contains(&count), "the first screen has {count} words and numbers");
+        Ok(())
+    })
+    .await
+}
+
+#[tokio::test]
+async fn a_click_crashes_or_restarts_a_node_and_the_sentence_follows() -> Result<()> {
+    with_page("first_page_crash", async |page| {
+        let click = async |selector: &str| {
             let script = format!(
-                "const figure = document.querySelector('switchyard-figure').getBoundingClientRect();
-                return {ids}.map((id) => {FIGURE_DOCUMENT}?.querySelector(`[data-testid=${{id}}]`)?.getBoundingClientRect())
-                    .every((box) => box?.height > 0 && figure.top + box.bottom <= Math.min(innerHeight, figure.bottom)) || null"
+                "{FIGURE_DOCUMENT}.querySelector('{selector}').dispatchEvent(new MouseEvent('click', {{ bubbles: true }}))"
             );
-            page.wait_for(ids, async || page.evaluate::<Option<bool>>(&script, Vec::new()).await).await
+            page.evaluate::<()>(&script, Vec::new()).await
         };
-        page.set_viewport(1366, 650).await?;
+        let expect_sentence = async |expected: &str| {
+            let script = format!("return {FIGURE_DOCUMENT}.querySelector('[data-testid=narration]').textContent");
+            let read = async || page.evaluate::<String>(&script, Vec::new()).await;
+            page.wait_for(expected, async || Ok(read().await?.contains(expected).then_some(()))).await
+        };
         page.load("").await?;
-        wait_until_visible("['hint', 'narration', 'play']").await?;
+        wait_in_figure(page, "[data-playing=true] [data-role=leader]").await?;
+
+        click("[data-touch=worker-1]").await?;
+        expect_sentence("w2 is down").await?;
+        click("[data-touch=worker-1]").await?;
+        expect_sentence("This is a live run").await?;
+
+        click("[data-role=leader]").await?;
+        expect_sentence("lost its leader").await?;
+        expect_sentence("leads in term").await?;
+        click("[data-testid=play]").await?;
+        wait_in_figure(page, "[data-playing=false]").await
+    })
+    .await
+}
+
+#[tokio::test]
+async fn a_figure_with_a_headline_holds_a_touched_message_and_links_to_its_run() -> Result<()> {
+    with_page("headline_figure", async |page| {
         page.set_viewport(390, 664).await?;
-        wait_until_visible("['gesture-hint', 'send-task', 'lead-do']").await?;
+        emulate_media(page, &[("prefers-reduced-motion", "reduce")]).await?;
+        page.load("").await?;
+        emulate_media(page, &[]).await?;
+        let replace = "document.querySelector('main').innerHTML =
+            `<switchyard-figure scenario=raft-sandbox views=headline,stage autoplay></switchyard-figure>`";
+        page.evaluate::<()>(replace, Vec::new()).await?;
+        wait_in_figure(page, "[data-testid=gesture-hint]").await?;
 
         // A finger on a message holds it, and opens no card if it turns into a scroll.
         let touch = |target: &str, name: &str| {

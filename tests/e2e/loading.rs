@@ -59,7 +59,7 @@ pub async fn resume_download(page: &Page) -> Result<()> {
 pub async fn centres(page: &Page, root: &str, origin: &str) -> Result<Vec<f64>> {
     let script = format!(
         "const origin = {origin};
-        return [...{root}.querySelectorAll('[data-touch^=replica][data-role] circle:first-of-type, [data-testid=send-task], [data-testid=lead-do]')]
+        return [...{root}.querySelectorAll('[data-touch^=replica][data-role] circle:first-of-type, [data-testid^=send-], [data-testid=lead-do]')]
             .map((it) => it.getBoundingClientRect()).filter((box) => box.width)
             .flatMap((box) => [box.x + box.width / 2 - origin.x, box.y + box.height / 2 - origin.y])"
     );

@@ -5,7 +5,6 @@ use anyhow::{Context, Result, ensure};
 use switchyard::{builtin, clock::Time, link};
 
 use crate::harness::{Page, sample_evenly, with_page};
-use crate::landing::{FIGURE_DOCUMENT, wait_in_figure};
 
 /// The key and the name of each protocol, and the label of the button that crashes its leader.
 const PROTOCOLS: [(&str, &str, &str); 6] = [
@@ -45,12 +44,7 @@ async fn compare(page: &Page, keys: [&str; 2]) -> Result<()> {
 async fn each_protocol_and_each_pair_is_reached_from_the_landing_page() -> Result<()> {
     with_page("protocols_from_the_landing_page", async |page| {
         page.load("").await?;
-        wait_in_figure(page, "[data-testid=outside]").await?;
-        // The link opens a new tab, so the test follows its address instead.
-        let link = format!("const link = {FIGURE_DOCUMENT}.querySelector('[data-testid=outside]');
-            return link.checkVisibility() ? link.href : null");
-        let address: Option<String> = page.evaluate(&link, Vec::new()).await?;
-        page.client.goto(&address.context("the link to the playground is visible")?).await?;
+        page.evaluate::<()>("document.querySelector('.hero .heading a').click()", Vec::new()).await?;
 
         for (key, name, crash) in sample_evenly(1, PROTOCOLS) {
             page.click_all(&["other-protocols", &format!("run-{key}")]).await?;

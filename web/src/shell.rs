@@ -3,6 +3,7 @@
 
 pub mod topbar;
 pub mod headline;
+pub mod overview;
 pub mod playback_bar;
 pub mod tooltip;
 pub mod timeline;

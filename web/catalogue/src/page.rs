@@ -63,6 +63,7 @@ mod exercise_editor;
 mod brief;
 mod game;
 mod beat;
+mod overview;
 mod own_raft;
 // The scenario builder.
 mod builder;
@@ -130,6 +131,7 @@ const SECTIONS: &[Section] = &[
     brief::SECTION,
     game::SECTION,
     beat::SECTION,
+    overview::SECTION,
     own_raft::SECTION,
     builder::SECTION,
     settings::SECTION,

@@ -1,4 +1,4 @@
-//! The landing page in both languages: the live sandbox, four entrances to the site, the featured
+//! The landing page in both languages: the live cluster, four entrances to the site, the featured
 //! scenarios and the command line. Its prose is in `static/landing/en.html` and `zh.html`.
 
 mod entrances;

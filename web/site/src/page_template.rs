@@ -130,6 +130,7 @@ fn write_assets(out: &Path) -> Result<Vec<(&'static str, String)>> {
     let styles = concat(&[
         "styles/rows.css",
         "styles/headline.css",
+        "styles/overview.css",
         "landing/landing.css",
         "landing/subjects.css",
         "landing/hero.css",

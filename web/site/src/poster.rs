@@ -3,7 +3,6 @@
 //! The picture's layout depends on its size. The playground therefore has posters of many sizes,
 //! and `static/loader/poster.js` stretches the closest one over the picture's area.
 
-use crate::miniature::inline_svg;
 use anyhow::{Context as _, Error, Result};
 use serde_json::{Value, json};
 use std::fs;
@@ -61,12 +60,6 @@ pub fn write_all(folder: &Path, lang: Lang) -> Result<()> {
 /// Returns a player of the sandbox, at the time at which the playground opens.
 pub fn open_sandbox() -> Result<Player> {
     Player::new(builtin::config(OPENING_KEY).context("a built-in scenario")?).map_err(Error::msg)
-}
-
-/// Returns the `<svg>` element of `frame`, as the program draws it in a container of this size.
-pub fn draw(frame: &Frame, lang: Lang, container: [f64; 2]) -> String {
-    let (svg, size) = draw_shapes(frame, lang, container);
-    inline_svg(svg, size)
 }
 
 /// Returns the shapes of `frame` and the size of their canvas.

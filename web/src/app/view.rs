@@ -6,6 +6,7 @@ use crate::overlays::protocols::broken_rule_notice;
 use crate::page::Mode;
 use crate::shell::files::{has_files, open_dropped};
 use crate::shell::offer::offer_bar;
+use crate::shell::overview::overview;
 use crate::shell::playback_bar::playback_bar;
 use crate::shell::storage_notice::storage_notice;
 use crate::shell::tooltip::Tooltip;
@@ -52,6 +53,7 @@ pub(super) fn page(scene: &Scene, mode: Option<&dyn Mode>, frontend: &dyn Fronte
     let (content, timeline_parts) = match (frontend.overlay(scene), mode) {
         (Some(overlay), _) => (overlay, Default::default()),
         (None, Some(mode)) => (mode.view(scene), mode.timeline_parts(scene)),
+        (None, None) if ui.shows_overview() => (overview(scene), Default::default()),
         (None, None) => (frontend.run_view(scene), Default::default()),
     };
 
@@ -67,8 +69,8 @@ pub(super) fn page(scene: &Scene, mode: Option<&dyn Mode>, frontend: &dyn Fronte
                 if embed.is_some() { { figure::heading(scene) } }
                 { content }
             </main>
-            if !ui.mode.hides_run && !has_turns && embed.is_none_or(|embed| embed.controls) { { playback_bar(scene, timeline_parts) } }
-            if embed.is_some() { { figure::footer(scene) } }
+            if !ui.mode.hides_run && !has_turns && embed.is_none_or(|embed| embed.controls && !embed.overview) { { playback_bar(scene, timeline_parts) } }
+            if embed.is_some_and(|embed| !embed.overview) { { figure::footer(scene) } }
             <p class="unseen" role="status" data-testid="aloud">{ &*scene.announcement }</p>
             { frontend.recorder(scene).unwrap_or_default() }
             <Tooltip ..scene.clone() />

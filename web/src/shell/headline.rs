@@ -43,6 +43,29 @@ pub fn actions(scene: &Scene) -> Html {
     action_buttons(scene, Headline::from_scene(scene).suggested_action)
 }
 
+/// Returns the label and the command of the button that crashes the leader or, while there is none,
+/// restarts a crashed node.
+pub(super) fn leader_action(scene: &Scene) -> (String, Option<Command>) {
+    let frame = &scene.frame;
+    let lang = scene.ui.lang;
+    let down = || frame.view.control.iter().filter(|node| node.health == Health::Crashed);
+    let last_input = frame.last_input();
+    let crashed_last =
+        down().find(|node| matches!(&last_input, Some(Input::Crash(name)) if *name == node.name));
+    let (label, input) = match (frame.leader(), crashed_last.or_else(|| down().next())) {
+        (None, Some(node)) => (
+            lang.translate_with(Text::HeadlineRestartNode, &[&node.name]),
+            Some(Input::Restart(node.name.clone())),
+        ),
+        (leader, _) => (
+            lang.translate(crash_leader_label(&frame.view)).to_owned(),
+            leader.map(|leader| Input::Crash(leader.name.clone())),
+        ),
+    };
+    let command = input.and_then(|input| input_command(frame, lang, input).ok());
+    (label, command)
+}
+
 impl Headline {
     fn from_scene(scene: &Scene) -> Self {
         let headline = Self::for_current_state(scene);
@@ -99,29 +122,12 @@ impl Headline {
         }
     }
 
-    /// Returns the headline for a replicated control plane, which offers to crash the leader or,
-    /// while there is none, to restart a crashed node.
+    /// Returns the headline for a replicated control plane.
     fn for_control_nodes(scene: &Scene) -> Self {
-        let frame = &scene.frame;
-        let lang = scene.ui.lang;
-        let down = || frame.view.control.iter().filter(|node| node.health == Health::Crashed);
-        let last_input = frame.last_input();
-        let crashed_last = down()
-            .find(|node| matches!(&last_input, Some(Input::Crash(name)) if *name == node.name));
-        let (label, input) = match (frame.leader(), crashed_last.or_else(|| down().next())) {
-            (None, Some(node)) => (
-                lang.translate_with(Text::HeadlineRestartNode, &[&node.name]),
-                Some(Input::Restart(node.name.clone())),
-            ),
-            (leader, _) => (
-                lang.translate(crash_leader_label(&frame.view)).to_owned(),
-                leader.map(|leader| Input::Crash(leader.name.clone())),
-            ),
-        };
-        let command = input.and_then(|input| input_command(frame, lang, input).ok());
         Self {
-            message: cluster_headline(frame, lang).unwrap_or_else(|| scenario_headline_text(scene)),
-            suggested_action: Some((label, command)),
+            message: cluster_headline(&scene.frame, scene.ui.lang)
+                .unwrap_or_else(|| scenario_headline_text(scene)),
+            suggested_action: Some(leader_action(scene)),
         }
     }
 

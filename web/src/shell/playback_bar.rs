@@ -25,7 +25,7 @@ pub fn playback_bar(scene: &Scene, [overlay, trailing]: [Html; 2]) -> Html {
     html! {
         <footer class="transport" aria-label={scene.translate(Text::PlaybackControls)}>
             <div class="buttons">
-                { for ["step-back", "play", "step"].iter().map(|key| button(scene, key)) }
+                { for ["step-back", "play", "step"].iter().map(|key| playback_button(scene, key)) }
             </div>
             { speed_slider(scene, "speed-choice") }
             <div class="course"><Timeline ..scene.clone() />{ branch_tree(scene) }{ overlay }</div>
@@ -73,7 +73,7 @@ fn clock(scene: &Scene) -> Html {
     }
 }
 
-fn button(scene: &Scene, key: &'static str) -> Html {
+pub(super) fn playback_button(scene: &Scene, key: &'static str) -> Html {
     let Some(action) = actions::find_action(key) else { return html! {} };
     let context = ActionContext::new(&scene.frame, &scene.ui);
     let command = context.command(action);

@@ -195,6 +195,9 @@ impl Drawing {
             };
             return (picture, Canvas::exact(frame, ui.lang, size_within(size_max)));
         }
+        if ui.shows_overview() {
+            return (Picture::OVERVIEW, Canvas::new(frame, ui.lang, size_within(Canvas::SIZE_MAX)));
+        }
         let kind = ui.picture_kind(frame);
         let size_max = match kind {
             PictureKind::Cluster if ui.hidden_parts(frame).leaves_only_ring() => {

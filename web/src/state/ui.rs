@@ -339,6 +339,11 @@ impl Ui {
         }
     }
 
+    /// Returns whether the page is a figure that shows the overview of a cluster.
+    pub fn shows_overview(&self) -> bool {
+        self.embed.is_some_and(|embed| embed.overview)
+    }
+
     /// Returns whether the stage shows `frame` as a system of tiers.
     pub fn shows_system(&self, frame: &Frame) -> bool {
         self.picture_kind(frame) == PictureKind::System

@@ -125,7 +125,8 @@ pub fn button(scene: &Scene, action: (String, Option<Command>)) -> Html {
     styled_button(scene, "lead-do", "lead-do", action)
 }
 
-fn styled_button(
+/// Renders a button with this label, which is disabled without a command.
+pub fn styled_button(
     scene: &Scene,
     class: &'static str,
     test_id: &'static str,

@@ -11,6 +11,7 @@ pub mod snippet;
 pub mod offline;
 
 use crate::embed_layout::{EmbedLayout, FOOTER_HEIGHT, PHONE_WIDTH_MAX};
+use crate::library::OVERVIEW_KEY;
 use crate::own_raft::RaftAddress;
 use crate::panel::Tab;
 use crate::pictures::Parts;
@@ -112,6 +113,18 @@ impl EmbedOptions {
         let follows = flag("follow", false)?;
         let exercise = value("exercise")?;
         let raft = value("raft")?.as_deref().map(parse_raft).transpose()?;
+        let scenario = value("scenario")?.unwrap_or_default();
+        let story = value("story")?;
+        if views.overview {
+            let has_more = views.headline || views.starts_with_picture || views.panel.is_some();
+            let is_plain_run = exercise.is_none() && raft.is_none() && story.is_none();
+            if has_more || !is_plain_run || scenario != OVERVIEW_KEY {
+                return Err(message!(
+                    "the view overview stands alone, and shows only the scenario {OVERVIEW_KEY}",
+                    "overview 视图只能单独使用，且只能显示场景 {OVERVIEW_KEY}"
+                ));
+            }
+        }
         // An exercise has its own task and buttons.
         let headline = views.headline && exercise.is_none() && raft.is_none();
 
@@ -131,10 +144,10 @@ impl EmbedOptions {
 
         Ok(Self {
             layout: EmbedLayout { headline, controls, knob: shows_knob, hidden, follows, ..views },
-            scenario: value("scenario")?.unwrap_or_default(),
+            scenario,
             exercise,
             student: value("student")?,
-            story: value("story")?,
+            story,
             raft,
             at,
             autoplay: flag("autoplay", false)?,
@@ -148,6 +161,7 @@ impl EmbedOptions {
     /// [`EmbedOptions::read`].
     pub fn params(&self) -> Vec<(&'static str, String)> {
         let stage = match self.layout {
+            EmbedLayout { overview: true, .. } => "overview",
             EmbedLayout { main_only: true, .. } => "main",
             EmbedLayout { starts_with_picture: true, .. } => "subject",
             _ => "stage",
@@ -239,16 +253,17 @@ impl EmbedOptions {
     /// Applies `follow`, `speed` and `autoplay` to `player`.
     pub fn apply_playback(&self, player: &mut Player) {
         player.follow_scenario(self.layout.follows);
-        if let Some(speed) = self.speed {
+        if let Some(speed) = self.speed.or(self.layout.overview.then(Speed::default)) {
             player.set_speed(speed);
         }
         player.set_playing(self.autoplay);
     }
 
     /// Returns whether the figure plays at a constant speed, given its newly opened `player`. Unless
-    /// its author named a speed or set an exercise, it is paced like the playground.
+    /// its author named a speed or set an exercise, it is paced like the playground. The overview
+    /// always slows down for an election.
     pub fn keeps_speed(&self, player: &Player) -> bool {
-        self.exercise.is_some() || player.speed_override().is_some()
+        self.exercise.is_some() || player.speed_override().is_some() && !self.layout.overview
     }
 
     /// Returns whether the figure needs the script interpreter, for a coding exercise or a scripted
@@ -363,6 +378,10 @@ fn parse_views(views: &str) -> Result<EmbedLayout, Message> {
                 ));
             }
             None if view == "stage" => layout.stage = true,
+            None if view == "overview" => {
+                layout.stage = true;
+                layout.overview = true;
+            }
             None if view == "headline" => layout.headline = true,
             None if view == "subject" || view == "main" => {
                 layout.stage = true;

@@ -9,13 +9,17 @@ use switchyard_api::subject::PictureKind;
 /// The height of the line of links below a figure, in CSS pixels.
 pub const FOOTER_HEIGHT: u32 = row_heights("--footer-row: ")[0];
 /// The height of a picture below a headline, in CSS pixels, as in the playground on a laptop.
-pub const HEADLINE_PICTURE_HEIGHT: u32 = 444;
+const HEADLINE_PICTURE_HEIGHT: u32 = 444;
+/// The height of the overview's picture, in CSS pixels.
+pub const OVERVIEW_PICTURE_HEIGHT: u32 = 322;
 /// The width below which a figure has the layout for phones, in CSS pixels.
 pub const PHONE_WIDTH_MAX: f64 = 640.0;
 
 const HEADLINE_ROW: [u32; 2] = row_heights("--headline-row: ");
 const CAPTION_ROW: [u32; 2] = row_heights("--caption-row: ");
 const ACTIONS_ROW: [u32; 2] = row_heights("--actions-row: ");
+const OVERVIEW_WORDS_ROW: [u32; 2] = row_heights("--overview-words: ");
+const OVERVIEW_FOOT_ROW: [u32; 2] = row_heights("--overview-foot: ");
 const PANEL_ROW: [u32; 2] = row_heights("--panel-row: ");
 const TRANSPORT_ROW: [u32; 2] = row_heights("--transport: ");
 
@@ -31,6 +35,8 @@ pub struct EmbedLayout {
     pub starts_with_picture: bool,
     /// Whether the topic-specific picture is limited to its main part.
     pub main_only: bool,
+    /// Whether the figure is the overview of a cluster, which has its own sentence and buttons.
+    pub overview: bool,
     /// The panel below the stage, if any.
     pub panel: Option<Tab>,
     /// Whether the playback controls are shown.
@@ -52,6 +58,7 @@ impl EmbedLayout {
         stage: true,
         starts_with_picture: false,
         main_only: false,
+        overview: false,
         panel: None,
         controls: true,
         knob: true,
@@ -64,6 +71,7 @@ impl EmbedLayout {
     pub fn embed_attribute(self) -> String {
         let parts = [
             ("headline", self.headline),
+            ("overview", self.overview),
             ("stage", self.stage),
             ("panel", self.panel.is_some()),
             ("controls", self.controls),
@@ -101,6 +109,11 @@ impl EmbedLayout {
     /// Returns the preferred height for the given `width`, in CSS pixels. `topic` is the scenario's
     /// topic, if already known.
     pub fn height(self, width: f64, topic: Option<PictureKind>) -> u32 {
+        if self.overview {
+            let rows = height_at(OVERVIEW_WORDS_ROW, width) + height_at(OVERVIEW_FOOT_ROW, width);
+            return rows + OVERVIEW_PICTURE_HEIGHT;
+        }
+
         let panel = if self.panel.is_some() { height_at(PANEL_ROW, width) } else { 0 };
         let controls = if self.controls { height_at(TRANSPORT_ROW, width) } else { 0 };
         let headline_or_footer = if self.headline {

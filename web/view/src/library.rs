@@ -16,6 +16,8 @@ use switchyard_api::{cost, import, link, script};
 /// The key of the scenario that the playground opens with. Embeds and the command line that name no
 /// scenario get the default one instead.
 pub const OPENING_KEY: &str = "raft-sandbox";
+/// The key of the scenario that the landing page shows.
+pub const OVERVIEW_KEY: &str = "live-cluster";
 /// The key of the sandbox for load balancing and queue disciplines.
 pub const SCHEDULING_SANDBOX_KEY: &str = "scheduling-sandbox";
 

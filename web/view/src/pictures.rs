@@ -31,6 +31,7 @@ pub(crate) mod detector;
 pub(crate) mod paxos;
 pub(crate) mod logs;
 pub(crate) mod system;
+mod overview;
 
 mod pacing;
 mod measures;
@@ -53,6 +54,7 @@ pub use contrast::Contrast;
 pub use knob::{Knob, KnobChoice};
 pub use logs::captions::describe as describe_logs;
 pub use outcome::{FinalMetrics, MetricChange};
+pub use overview::overview_burst;
 pub use pacing::{PacedCaption, Stage};
 pub use parts::Parts;
 pub use results::WrittenResults;
@@ -103,6 +105,8 @@ pub struct Picture {
 impl Picture {
     /// The cluster picture, reduced to its ring of control nodes.
     pub const RING_ONLY: Self = cluster::RING_ONLY;
+    /// The ring beside the tracks, as on the landing page.
+    pub const OVERVIEW: Self = overview::PICTURE;
 
     /// Returns the picture for the topic of `config`.
     pub fn for_config(config: &RunConfig) -> Self {

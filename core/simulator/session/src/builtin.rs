@@ -224,6 +224,7 @@ table! {
     "gang-backfill",
     "team-queues",
     "share-taken-back",
+    "live-cluster",
 
     with_added_keys:
     "cache-stampede",
@@ -263,6 +264,7 @@ const SMALL_SCENARIOS: &[(&str, &str)] = sources![
     "corrupt-disk",
     "chained",
     "chained-stable",
+    "live-cluster",
 ];
 
 /// Returns the part of [`ALL_SCENARIOS`] that this program has.

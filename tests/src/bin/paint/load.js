@@ -14,7 +14,7 @@ if (window === top && location.protocol !== "about:") {
       if (visit.playTask !== undefined && startTime > visit.running) visit.playTask = Math.max(visit.playTask, duration);
     }
   }).observe({ type: "longtask", buffered: true });
-  const hasStill = has(".poster img, [data-testid=lead], .stand-in .caption, .still svg");
+  const hasStill = has(".poster img, [data-testid=lead], .stand-in .stills, .still svg");
   void painted(() => hasStill() || document.querySelector(".poster")?.shadowRoot?.firstChild).then((ms) => (visit.still = ms));
   const started = painted(has("[data-testid=time], switchyard-figure[running]")).then((ms) => void (visit.running = ms));
 
@@ -26,7 +26,7 @@ if (window === top && location.protocol !== "about:") {
   const useSandbox = async () => {
     const frame = () => document.querySelector("switchyard-figure")?.shadowRoot?.querySelector("iframe");
     const inProgram = (/** @type {string} */ selector) => (frame()?.contentDocument ?? document).querySelector(selector);
-    const crashButton = has(".lead-actions button + button");
+    const crashButton = has(".lead-actions button + button, .overview-actions button");
     await painted(crashButton);
     Object(crashButton()).click();
     await started;
@@ -35,7 +35,7 @@ if (window === top && location.protocol !== "about:") {
     visit.click = answer - visit.running;
     const figure = frame()?.contentWindow;
     if (figure) Object.assign(visit, { answer, programBytes: programBytes(window) + programBytes(figure) });
-    setInterval(() => Object(inProgram("[data-testid=send-task]")).click(), 3_000);
+    setInterval(() => Object(inProgram("[data-testid^=send-]")).click(), 3_000);
   };
   const pressKeys = () => {
     void painted(has("switchyard-figure:defined")).then(() => Object(document.querySelector("switchyard-figure")).start());

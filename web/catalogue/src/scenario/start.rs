@@ -18,6 +18,13 @@ pub(super) const ENTRIES: &[Entry] = &[
         headline_zh: "负载均衡器分派任务：一个长任务会堵住它后面的所有任务。",
     },
     Entry {
+        key: "live-cluster",
+        title_zh: "运行中的集群",
+        summary_zh: "五个控制节点用 Raft 对每个任务达成一致，领导者再把任务轮流分给三个工作节点。任务平均约需 2 秒，但有些长得多，所以会排队。第一任领导者在第 8 秒宕机，新任务要等到下一任当选。",
+        headline_en: "Raft's leader deals out the tasks, so new ones wait while the nodes elect another.",
+        headline_zh: "任务由 Raft 的领导者分派，所以重新选举期间，新任务只能等待。",
+    },
+    Entry {
         key: "playground",
         title_zh: "五个控制节点，八个工作节点",
         summary_zh: "八个工作节点运行网页请求、紧急请求和批处理作业，紧急请求优先；五个控制节点复制调度器的状态。第 8 秒一个工作节点宕机，第 20 秒领导者宕机，任务一个也不丢。之后一个节点变慢，又有大批作业同时到达。",

@@ -22,7 +22,7 @@ const DEFAULT_SCENARIO: &str = "version: 1\nnodes: [{count: 1}]";
 /// The lessons that teach the topics of these scenarios with examples of their own, so that the
 /// lessons' figures do not reveal the connection.
 const LESSONS_BY_TOPIC: [(&str, &[&str]); 16] = [
-    ("choices.html", &["scheduling-sandbox"]),
+    ("choices.html", &["scheduling-sandbox", "live-cluster"]),
     ("shares.html", &["lottery", "stride", "completely-fair"]),
     ("shortest.html", &["past-and-present", "exaggeration", "weighted-jobs"]),
     ("turns.html", &["processor-sharing"]),

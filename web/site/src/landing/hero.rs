@@ -1,53 +1,53 @@
-//! The landing page's live sandbox, and the still that stands in for it until its program runs.
+//! The landing page's live cluster, the still that stands in for it until its program runs, and the
+//! two subjects below it.
 //!
 //! The picture's layout depends on its size, so a scaled still would jump when it comes alive.
 //! The figure therefore takes one of a few fixed sizes, and the page contains a still for each.
 
+use crate::book;
 use crate::learn::element::escape_xml;
-use crate::{book, poster};
-use anyhow::{Context as _, Result, ensure};
-use switchyard_api::clock::{Duration, Time};
-use switchyard_api::trace::MessageKind;
-use switchyard_api::view::MessageView;
-use switchyard_view::embed_layout::HEADLINE_PICTURE_HEIGHT;
-use switchyard_view::follow::is_followed;
+use crate::miniature::inline_svg;
+use crate::subjects::Subject;
+use anyhow::{Context as _, Error, Result};
+use switchyard_api::builtin;
+use switchyard_api::clock::Time;
+use switchyard_diagram::svg::{Colour, SvgBuilder};
+use switchyard_view::embed_layout::OVERVIEW_PICTURE_HEIGHT;
 use switchyard_view::frame::Frame;
-use switchyard_view::library::OPENING_KEY;
-use switchyard_view::pictures::Picture;
-use switchyard_view::text::{Lang, Text, scenario_headline};
+use switchyard_view::library::OVERVIEW_KEY;
+use switchyard_view::pictures::{Canvas, Picture};
+use switchyard_view::player::Player;
+use switchyard_view::text::{Lang, Text};
 
 /// The minimum width and height of the window, and the size of the picture in it. The last that
 /// applies is chosen. The figure changes from the layout for phones at the same width as the window
-/// does. The heights leave room for the buttons on a phone and for the playback bar on a laptop.
+/// does. The heights leave room for both subjects on a phone and on a laptop.
 const SIZES: [([u32; 2], [u32; 2]); 11] = [
-    ([0, 0], [288, 410]),
-    ([360, 0], [328, 410]),
-    ([388, 0], [354, 410]),
-    ([410, 0], [376, 410]),
-    ([540, 0], [496, 426]),
-    ([640, 0], [592, 426]),
-    ([760, 0], [672, 426]),
-    // A lower figure would get the layout of a phone on its side.
-    ([1000, 0], [904, 384]),
-    ([1220, 0], [1128, 380]),
-    ([1340, 0], [1238, 398]),
-    ([1340, 740], [1238, HEADLINE_PICTURE_HEIGHT]),
+    ([0, 0], [288, 280]),
+    ([360, 0], [328, 280]),
+    ([388, 0], [354, 280]),
+    ([410, 0], [376, 290]),
+    ([540, 0], [496, 320]),
+    ([640, 0], [592, OVERVIEW_PICTURE_HEIGHT]),
+    ([760, 0], [672, OVERVIEW_PICTURE_HEIGHT]),
+    ([1000, 0], [904, OVERVIEW_PICTURE_HEIGHT]),
+    ([1220, 0], [1128, OVERVIEW_PICTURE_HEIGHT]),
+    ([1340, 0], [1238, OVERVIEW_PICTURE_HEIGHT]),
+    ([1340, 800], [1238, 370]),
 ];
-/// The step of the search for the first frame, which is shorter than the flight of any message.
-const SEARCH_STEP: Duration = Duration(10_000);
+/// The time at which the figure opens. The logs then show two terms, and tasks are queued.
+const OPENING: Time = Time(15_000_000);
 
 /// Returns the figure, filled in from `static/landing/hero.html`.
 pub fn html(lang: Lang) -> Result<String> {
     let frame = first_frame()?;
-    let picture = Picture::of_kind(frame.picture_kind);
-    let at = frame.view.now.to_string();
+    let picture = Picture::OVERVIEW;
     let description = (picture.describe)(&frame, lang).join(" ");
     let caption = (picture.caption)(&frame, lang);
     let texts = [
-        ("scenario", OPENING_KEY),
-        ("at", &at),
-        ("headline", scenario_headline(lang, OPENING_KEY).context("no headline")?),
-        ("send", lang.translate(Text::SendTask)),
+        ("scenario", OVERVIEW_KEY),
+        ("at", &OPENING.to_string()),
+        ("send", lang.translate(Text::BalanceSendBurst)),
         ("crash", lang.translate(Text::CrashLeaderButton)),
         ("picture-description", &description),
         ("caption", &caption.text),
@@ -61,28 +61,47 @@ pub fn html(lang: Lang) -> Result<String> {
     for (name, text) in texts {
         html = html.replace(&format!("[[{name}]]"), &escape_xml(text));
     }
-    let stills = SIZES.map(|(_, size)| poster::draw(&frame, lang, size.map(f64::from)));
-    Ok(html.replace("[[sizes]]", &size_rules()).replace("[[stills]]", &stills.concat()))
+
+    let stills = SIZES.map(|(_, size)| still(&frame, lang, size.map(f64::from)));
+    let subjects = Subject::ALL.map(|subject| subject_html(subject, lang));
+    Ok(html
+        .replace("[[sizes]]", &size_rules())
+        .replace("[[stills]]", &stills.concat())
+        .replace("[[subjects]]", &subjects.concat()))
 }
 
-/// Returns the first frame in which the entry of the followed task is halfway to a follower.
+/// Returns the frame with which the figure opens.
 ///
 /// # Errors
-/// Returns an error if the sandbox has no such frame.
+/// Returns an error if the scenario cannot be run.
 pub fn first_frame() -> Result<Frame> {
-    let mut player = poster::open_sandbox()?;
-    loop {
-        let frame = player.frame();
-        let carries_task = |message: &&MessageView| {
-            message.what == MessageKind::Append && is_followed(&frame, message)
-        };
-        if let Some(message) = frame.view.messages.iter().find(carries_task) {
-            player.seek(Time(message.sent.0.midpoint(message.due.0)));
-            return Ok(player.frame());
-        }
-        ensure!(!frame.at_end(), "the sandbox follows no task into the log");
-        player.seek(frame.view.now + SEARCH_STEP);
-    }
+    let config = builtin::config(OVERVIEW_KEY).context("a built-in scenario")?;
+    let mut player = Player::new(config).map_err(Error::msg)?;
+    player.set_playing(false);
+    player.seek(OPENING);
+    Ok(player.frame())
+}
+
+/// Returns the `<svg>` element of `frame`, as the program draws it at this `size`.
+fn still(frame: &Frame, lang: Lang, size: [f64; 2]) -> String {
+    let mut svg = SvgBuilder::with_palette(Colour::variable);
+    (Picture::OVERVIEW.draw)(&mut svg, &Canvas::new(frame, lang, size));
+    inline_svg(svg, size)
+}
+
+/// Returns the heading of `subject`, with the links to its sandbox and its three ways in.
+fn subject_html(subject: Subject, lang: Lang) -> String {
+    format!(
+        "<section><div class=\"heading\"><h2><strong>{}{}</strong>{}</h2><a href=\"[[root]]{}\">\
+         <span class=\"wide\">{}</span><span class=\"narrow\">{}</span></a></div>{}</section>",
+        subject.name(lang),
+        lang.pick(": ", "："),
+        subject.tagline(lang),
+        subject.sandbox_url(),
+        lang.pick("Open the sandbox", "打开沙盒"),
+        lang.pick("Sandbox", "沙盒"),
+        subject.ways_html(lang),
+    )
 }
 
 /// Returns the CSS that chooses the picture's size and its still.

@@ -183,6 +183,7 @@ fn documented_views_and_limits_match_the_code() {
             .iter()
             .map(|tab| tab.key())
             .chain(["subject", "main", "stage", "headline", "views", "operations", "messages"])
+            .chain(["overview", "scenario=\"live-cluster\""])
             .collect();
         assert_eq!(documented, supported, "{folder}");
         for number in ["`120`", "`4000`", "`200`", "`1050`", "`850`"] {

@@ -8,12 +8,17 @@ use switchyard_api::consensus::ReplicaSet;
 use switchyard_api::ids::ReplicaId;
 use switchyard_api::scenario::{All, Input, Intervention};
 use switchyard_api::trace::Site;
+use switchyard_api::view::Health;
 use switchyard_view::frame::Frame;
 use switchyard_view::pictures::ClickAction;
 use switchyard_view::quorum::is_cut;
 
 /// Returns the command for a click on `part`, or `None` if the part is disabled.
 pub fn part_command(frame: &Frame, ui: &Ui, part: ClickAction) -> Option<Command> {
+    if ui.shows_overview() {
+        return crash_or_restart(frame, part).map(Command::ApplyInput);
+    }
+
     // The inspector replaces the cards that would only repeat it. Lanes hide the inspector.
     let is_inspected = !matches!(part, ClickAction::Replica(_) | ClickAction::Message(_))
         && ui.shows_inspector()
@@ -38,7 +43,7 @@ pub fn part_command(frame: &Frame, ui: &Ui, part: ClickAction) -> Option<Command
 pub fn picture_offers(frame: &Frame, ui: &Ui, kind: &str) -> bool {
     let is_allowed = match &ui.exercise {
         Some(exercise) => exercise.allows(kind) && ui.mode.turns.is_none_or(|it| it.offers(kind)),
-        None => ui.embed.is_none_or(|embed| embed.controls),
+        None => ui.embed.is_none_or(|embed| embed.controls && !embed.overview),
     };
     is_allowed && ui.has_cards(frame)
 }
@@ -50,6 +55,16 @@ pub fn partition_input(frame: &Frame, side: ReplicaSet) -> Input {
         groups[usize::from(!side.contains(node.id))].push(node.name.clone());
     }
     Input::Partition(groups)
+}
+
+/// Returns the input that crashes the node or worker `part`, or restarts it if it is down.
+fn crash_or_restart(frame: &Frame, part: ClickAction) -> Option<Input> {
+    let (name, health) = match part {
+        ClickAction::Replica(id) => frame.replica(id).map(|it| (it.name.clone(), it.health))?,
+        ClickAction::Worker(id) => frame.worker(id).map(|it| (it.name.to_string(), it.health))?,
+        _ => return None,
+    };
+    Some(if health == Health::Crashed { Input::Restart(name) } else { Input::Crash(name) })
 }
 
 /// Returns the input that mends a wire if it is cut in either direction, and cuts it otherwise.

@@ -16,6 +16,7 @@ mod worker_box;
 mod entrance;
 mod routes;
 mod legend;
+pub(super) mod fed;
 mod map;
 pub(super) mod charts;
 mod waits;
@@ -70,7 +71,7 @@ fn draw_main_part(svg: &mut SvgBuilder, canvas: &Canvas) -> f64 {
 /// Draws the parts from the bottom layer to the top one.
 fn draw_yard(svg: &mut SvgBuilder, canvas: &Canvas, yard: &Yard, recent: &RecentPicks) {
     let trains = train::of_workers(canvas.frame, yard);
-    let flights = flights::of_recent_tasks(canvas, yard, recent);
+    let flights = flights::of_recent_tasks(canvas, yard, recent, flights::FLIGHT_SECONDS);
     let decision = routes::shown_decision(canvas, recent);
 
     tracks::draw_beds(svg, yard);

@@ -61,6 +61,8 @@ pub struct Interaction {
     pub keeps_workers: bool,
     /// Whether messages stand still instead of moving along their wires.
     pub reduced_motion: bool,
+    /// Whether the picture leaves out the words that a first look does not need.
+    pub is_plain: bool,
     /// The parts that the picture leaves out.
     pub hidden: Parts,
 }

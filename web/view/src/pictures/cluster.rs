@@ -36,6 +36,9 @@ mod gateway;
 mod workers;
 mod logs;
 
+pub(super) mod plain_ring;
+pub(super) mod log_strip;
+
 #[cfg(test)]
 mod layout_tests;
 #[cfg(test)]

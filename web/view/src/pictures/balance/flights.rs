@@ -11,7 +11,7 @@ use switchyard_api::ids::{ClassId, TaskId};
 use switchyard_api::trace::MessageKind;
 
 /// The real time that a disc needs to reach its bar, in seconds.
-const FLIGHT_SECONDS: f64 = 0.35;
+pub const FLIGHT_SECONDS: f64 = 0.35;
 /// The fastest speed of playback at which discs fly.
 const FLYING_SPEED_MAX: u64 = 2;
 const FLIGHTS_MAX: usize = 32;
@@ -34,12 +34,17 @@ pub fn has_motion(canvas: &Canvas) -> bool {
         && frame.speed.simulated_micros(1) <= FLYING_SPEED_MAX * Duration::SECOND.0
 }
 
-/// Returns the flights of the newest tasks. Without motion, only those of tasks that a slow network
-/// really holds remain.
-pub fn of_recent_tasks(canvas: &Canvas, yard: &Yard, recent: &RecentPicks) -> Vec<Flight> {
+/// Returns the flights of the newest tasks, which take at least this many real `seconds`. Without
+/// motion, only those of tasks that a slow network really holds remain.
+pub fn of_recent_tasks(
+    canvas: &Canvas,
+    yard: &Yard,
+    recent: &RecentPicks,
+    seconds: f64,
+) -> Vec<Flight> {
     let frame = canvas.frame;
     let speed = Duration(frame.speed.simulated_micros(1)).as_secs_f64();
-    let shortest = if has_motion(canvas) { FLIGHT_SECONDS * speed } else { 0.0 };
+    let shortest = if has_motion(canvas) { seconds * speed } else { 0.0 };
 
     let mut flights = Vec::new();
     for pick in recent.picks.iter().take(FLIGHTS_MAX) {

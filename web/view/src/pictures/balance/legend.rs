@@ -61,7 +61,10 @@ pub fn draw(svg: &mut SvgBuilder, canvas: &Canvas, yard: &Yard) {
 
 fn entries(canvas: &Canvas, yard: &Yard) -> Vec<(Sample, String)> {
     let tenth = format_seconds(yard.span / 10.0);
-    let mut entries = vec![(Sample::Ruler, canvas.translate_with(Text::BalanceRuler, &[&tenth]))];
+    let mut entries = Vec::new();
+    if !canvas.interaction.is_plain {
+        entries.push((Sample::Ruler, canvas.translate_with(Text::BalanceRuler, &[&tenth])));
+    }
     if let Some(ghost) = yard.ghost {
         let [_, name] = super::waits::run_names(canvas, ghost);
         entries.push((Sample::Ghost, name));

@@ -205,6 +205,10 @@ fn draw_body(svg: &mut SvgBuilder, canvas: &Canvas, bar: &Bar, area: Area, age: 
 fn draw_details(svg: &mut SvgBuilder, canvas: &Canvas, bar: &Bar, area: Area, age: f64) {
     let left = format_work(bar.remaining);
     let long_text = canvas.translate_with(Text::BalanceLeft, &[&left]);
+    let is_plain = canvas.interaction.is_plain;
+    if bar.state == BarState::Running && is_plain {
+        return;
+    }
     if bar.state == BarState::Running {
         let style = TextStyle::new(12.0, Colour::TextOnFill).bold();
         return draw_centred_label(svg, area.inset(4.0, 0.0), style, &[&long_text, &left]);
@@ -223,7 +227,9 @@ fn draw_details(svg: &mut SvgBuilder, canvas: &Canvas, bar: &Bar, area: Area, ag
         texts.push(canvas.translate_with(Text::BalanceInterrupted, &[&left]));
         texts.push(canvas.translate(Text::BalanceWasInterrupted).to_owned());
     }
-    texts.push(left);
+    if !is_plain {
+        texts.push(left);
+    }
     let style = TextStyle::new(12.0, Colour::Text);
     let has_classes = canvas.frame.view.classes.len() > 1;
     let margins = 2.0 * radius + if has_classes { 40.0 } else { 26.0 };

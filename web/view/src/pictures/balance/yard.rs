@@ -92,6 +92,14 @@ impl<'a> Yard<'a> {
         yard
     }
 
+    /// Lays out tracks that fill `area`, with the legend below it and without a ghost. They have half
+    /// of a picture's width, and so hold half as much work.
+    pub fn in_area(canvas: &Canvas<'a>, area: Area, switch: Option<Switch>) -> Self {
+        let rows = Area { height: area.height + LEGEND_HEIGHT, ..area };
+        let yard = Self::new(canvas, None, Division { rows, switch, map: None, waits: None });
+        Self { span: yard.span / 2.0, ..yard }
+    }
+
     /// Lays out the whole picture.
     pub fn with_waits(canvas: &Canvas<'a>, has_map: bool) -> Self {
         let ghost = drawn_ghost(canvas);

@@ -90,7 +90,7 @@ pub(super) fn writer_area(strip: Area) -> Area {
 }
 
 /// Draws a computer whose screen is centred on a point, and returns the y of its base.
-fn draw_computer(svg: &mut SvgBuilder, (x, y): Point) -> f64 {
+pub(super) fn draw_computer(svg: &mut SvgBuilder, (x, y): Point) -> f64 {
     let screen = Area::centred_at((x, y), 32.0, 22.0);
     let base = screen.bottom() + 4.0;
     svg.rect(screen, 4.0, Style::fill(Colour::Panel).with_outline(Colour::MutedText, 1.5));

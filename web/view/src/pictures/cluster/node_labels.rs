@@ -36,7 +36,8 @@ pub fn draw(svg: &mut SvgBuilder, canvas: &StateCanvas, ring: &Ring, obstacles: 
     let nodes = &canvas.state.nodes;
     // Healthy followers choose last, and have no label in a crowded ring.
     let notable = nodes.iter().filter(|node| is_notable(node));
-    for node in notable.chain(nodes.iter().filter(|node| !is_notable(node) && !ring.is_crowded())) {
+    let names_followers = !ring.is_crowded() && !canvas.interaction.is_plain;
+    for node in notable.chain(nodes.iter().filter(|node| names_followers && !is_notable(node))) {
         let mut lines = lines(canvas, ring, node);
         remove_hidden(&mut lines, canvas, node);
         // A lone ring names all its messages, so the top label keeps clear of the wires.

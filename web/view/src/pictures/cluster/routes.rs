@@ -154,11 +154,16 @@ impl<'a> Routes<'a> {
         Some(Track::rounded(trunk))
     }
 
-    fn gateway_track(&self, node: ReplicaId) -> Track {
+    /// Returns the corners of the route from `node` to the edge at which tasks enter the ring's area.
+    pub fn inbound(&self, node: ReplicaId) -> Vec<Point> {
         let area = self.ring.area;
+        self.route(node, self.orient((area.x, area.y)).0)
+    }
+
+    fn gateway_track(&self, node: ReplicaId) -> Track {
         let [route, _] = &self.cache[node.index()];
         let corners: &Vec<Point> = route.get_or_init(|| {
-            let corners = self.route(node, self.orient((area.x, area.y)).0);
+            let corners = self.inbound(node);
             match self.layout.gateway {
                 Some(strip) if self.layout.has_client => self.on_to_client(node, corners, strip),
                 _ => corners,
@@ -183,7 +188,7 @@ impl<'a> Routes<'a> {
     }
 
     /// Returns the corners of the part that the wires from `node` to all workers share.
-    fn trunk(&self, node: ReplicaId) -> &[Point] {
+    pub fn trunk(&self, node: ReplicaId) -> &[Point] {
         let area = self.ring.area;
         let [_, route] = &self.cache[node.index()];
         route.get_or_init(|| self.route(node, self.orient((area.right(), area.bottom())).0 + 3.0))
@@ -278,6 +283,6 @@ pub fn is_down(node: &ControlView) -> bool {
 }
 
 /// Returns the style of a wire that carries nothing.
-fn loose_style() -> Style {
+pub fn loose_style() -> Style {
     Style::line(TASK_FLOW, 2.0).dash("3 4").opacity(0.6)
 }
