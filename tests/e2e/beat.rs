@@ -105,6 +105,7 @@ async fn a_link_carries_a_play_and_illegal_moves_are_refused() -> Result<()> {
         page.expect_text("game-score", &["33 s of waiting"]).await?;
         play_optimally(page, &beat::levels()[1], Device::Mouse).await?;
         page.find("game-code").await?;
+        page.expect_text("exercise", &["That beats your friend's score (33 s"]).await?;
         let link = copy_share_link(page).await?;
 
         let other = page.open_another_browser().await?;

@@ -31,8 +31,8 @@ hints:
   - en: The longest chain cannot go on without A.
     zh: 没有 A，最长的那条链就走不下去。
 say:
-  en: The task that begins the longest chain goes first. That chain is the critical path.
-  zh: 哪个任务后面的依赖链最长，就先运行哪个。这条链叫关键路径。
+  en: “Heterogeneous earliest finish time” starts with the longest chain of tasks, the critical path.
+  zh: “异构最早完成时间”先运行依赖链最长的任务，这条链叫关键路径。
 best:
   en: You ran a tiny task early, so the critical path never had to wait.
   zh: 你提前运行了一个很小的任务，关键路径因此一刻也没有耽搁。

@@ -30,8 +30,8 @@ hints:
   - en: The tasks can fill the rectangle without a gap. Begin with two that use all five CPUs.
     zh: 这些任务可以不留空隙地拼成一个矩形。先选两个正好占满五个 CPU 的。
 say:
-  en: Tasks keep their order, but one may slip into a gap if it does not delay the first in line.
-  zh: 任务按顺序排队，但只要不耽误队首，后面的任务就可以插进空隙。
+  en: As in the batch system EASY, tasks keep their order, but one may slip into a gap if it does not delay the first in line.
+  zh: 批处理系统 EASY 让任务按顺序排队，但只要不耽误队首，后面的任务就可以插进空隙。
 best:
   en: Not one CPU was idle.
   zh: 没有一个 CPU 闲着。

@@ -8,8 +8,8 @@ rule:
   en: "A leader counts copies only for entries of its own term."
   zh: "领导者只靠统计副本数来提交自己任期的条目。"
 hints:
-  - en: "n5 beats every log that ends in term 2, so keep its log as it is."
-    zh: "n5 的日志比所有止于任期 2 的日志都新，所以别让它被改写。"
+  - en: "n5 beats every log that ends in term 2, so keep its log as it is. Once a majority stores an entry of term 4, it is too late: undo."
+    zh: "n5 的日志比所有止于任期 2 的日志都新，所以别让它被改写。一旦多数节点存下任期 4 的条目就来不及了，只能撤销。"
   - en: "Time out n1, and cut its wire to n5 once it leads. Cut n1 off once it commits, and time out n5."
     zh: "让 n1 超时，它一当选就剪断它与 n5 的连线。它一提交就把它隔开，再让 n5 超时。"
 scenario:
@@ -48,7 +48,7 @@ reach:
     say: {en: "The entry is erased", zh: "条目被擦掉"}
 never:
   - when: on overwrite and control.broken < 1
-    say: {en: "No entry is erased before that", zh: "在此之前，没有条目被擦掉"}
+    say: {en: "Nothing is erased before that election", zh: "那次当选之前，没有条目被擦掉"}
 ending:
   set: [control.raft.mistake=none]
   say:

@@ -43,7 +43,9 @@ pub fn open(opening: Opening, common: &mut Common) -> Opened {
     let Some(index) = index else { return Opened::No };
 
     let mut state = BeatState::new(index);
-    state.challenge = address.in_fragment("beat").and_then(|score| score.parse().ok());
+    let optimum = Play::optimal(state.play.level()).score();
+    let challenge = address.in_fragment("beat").and_then(|score| score.parse().ok());
+    state.challenge = challenge.filter(|score| *score >= optimum);
     let moves = address.in_fragment("moves").unwrap_or_default();
 
     common.end_presentation();

@@ -15,6 +15,7 @@ texts! {
     BeatBoundLate: "at most {0} late", "至多 {0} 个逾期";
     BeatBoundEnd: "done by {0} s", "{0} 秒内完成";
     BeatBoundLimit: "no wait over {0} s", "等待都不超过 {0} 秒";
+    BeatBoundSame: "the same score", "成绩同上";
     BeatScoreWait: "{0} s of waiting", "共等待 {0} 秒";
     BeatScoreLate: "{0} late", "{0} 个逾期";
     BeatScoreEnd: "done at {0} s", "{0} 秒完成";
@@ -22,6 +23,10 @@ texts! {
     BeatSoFar: "So far", "目前";
     BeatStars: "{0} of 3 stars", "{0} 颗星（共 3 颗）";
     BeatChallenged: "A friend's score: {0}. Can you match that?", "你朋友的成绩：{0}。你能做到吗？";
+    BeatFriendBeaten: "That beats your friend's score ({0}).", "你胜过了朋友的成绩（{0}）。";
+    BeatFriendMatched: "That matches your friend's score ({0}).", "你追平了朋友的成绩（{0}）。";
+    BeatFriendAhead: "Your friend did better ({0}).", "你的朋友成绩更好（{0}）。";
+    BeatAgainst: "against “{0}” ({1})", "对手：{0}（{1}）";
 
     // The board.
     BeatWaited: "waited {0} s", "已等 {0} 秒";
@@ -48,6 +53,7 @@ texts! {
     BeatAskForWorker: "A worker is free. Pick the task that it runs next.", "有节点空出来了，请选择它接下来运行的任务。";
     BeatAskTurn: "Pick the task that runs until it ends or another arrives.", "请选择一个任务，它会运行到完成或有新任务到达为止。";
     BeatAskHidden: "Pick a task to run for 1 s. New ones look alike, so they open in order.", "请选择一个任务运行 1 秒。没运行过的任务看起来都一样，所以按顺序翻开。";
+    BeatAskSecond: "Pick a task to run for 1 s.", "请选择一个任务运行 1 秒。";
     BeatAskDeal: "{0} has arrived. Pick the worker that gets it.", "{0} 到了，请选择接收它的节点。";
     BeatAskFit: "Free CPUs: {0}. Pick the next task. If it does not fit, all others wait behind it.", "有 {0} 个 CPU 空闲。请选择下一个任务；如果它放不下，其余任务都得在它后面等。";
 
@@ -65,6 +71,7 @@ texts! {
     BeatReinvented: "You have reinvented “{0}”: every move follows it.", "你重新发明了“{0}”：每一步都与它一致。";
     BeatPlayedNaive: "Every move followed “{0}”, the policy that you have to beat.", "你的每一步都与“{0}”一致，而它正是你要胜过的策略。";
     BeatMostly: "{0} of your {1} moves were “{2}”.", "你的 {1} 步中有 {0} 步与“{2}”一致。";
+    BeatMostlyExcept: "{0} of your {1} moves were “{2}”, all but moves {3}.", "你的 {1} 步中有 {0} 步与“{2}”一致，只有第 {3} 步不同。";
     BeatBetterMove: "Move {0} beat it.", "第 {0} 步比它走得更好。";
     BeatBetterMoves: "Moves {0} beat it.", "第 {0} 步比它走得更好。";
     BeatOwnWay: "You found your own way. The scheduler is “{0}”.", "你走出了自己的路。调度器用的是“{0}”。";

@@ -6,6 +6,7 @@ use super::state::{BeatRequest, BeatState, PROGRESS};
 use crate::overlays::exercise::student;
 use crate::overlays::game_frame::{self, FrameRequest, LevelEntry, Levels, button, code_details};
 use crate::state::{Command, Scene};
+use std::cmp::Ordering;
 use switchyard_api::exercise::beat::{self, Level, STARS_TO_SOLVE, ScoreKind};
 use switchyard_view::beat::{self as words, Card, Ending};
 use switchyard_view::text::Text;
@@ -74,8 +75,7 @@ fn levels(scene: &Scene, state: &BeatState) -> Levels {
                     star_symbols(level.stars_for(score))
                 )
             }),
-            subject: if is_known { words::rival_name(&level.scheduler, lang) } else { "" }
-                .to_owned(),
+            subject: if is_known { opponent(scene, level) } else { String::new() },
             command: Command::to_mode(BeatRequest::Open(index)),
         });
     }
@@ -85,6 +85,13 @@ fn levels(scene: &Scene, state: &BeatState) -> Levels {
         current: state.index,
         shows_list: state.shows_list,
     }
+}
+
+/// Returns the name and the score of the scheduler of `level`.
+fn opponent(scene: &Scene, level: &Level) -> String {
+    let lang = scene.ui.lang;
+    let score = words::format_score(level, level.final_score(&level.scheduler.schedule), lang);
+    scene.translate_with(Text::BeatAgainst, &[words::rival_name(&level.scheduler, lang), &score])
 }
 
 fn best_score(scene: &Scene, index: usize) -> Option<u32> {
@@ -165,7 +172,7 @@ fn result(scene: &Scene, state: &BeatState, levels: Option<&Levels>, ending: &En
                 { ending.verdict.clone() }
                 <span class="unseen">{ " " }{ scene.translate_with(Text::BeatStars, &[&stars.to_string()]) }{ " " }{ ending.headline.clone() }</span>
             </h3>
-            <small>{ ending.remark.clone() }</small>
+            <small>{ ending.remark.clone() }{ " " }{ answer_to_challenge(scene, state) }</small>
             { code.map(|code| code_details(scene, Text::Solved, &code, levels.is_none())) }
             <div class="beat-buttons">
                 if stars < 3 { { button(scene, "beat-again", Text::BeatTryAgain, Some(Command::Reset)) } }
@@ -173,6 +180,20 @@ fn result(scene: &Scene, state: &BeatState, levels: Option<&Levels>, ending: &En
             </div>
         </div>
     }
+}
+
+/// Compares the finished play with the score of the friend who sent the link.
+fn answer_to_challenge(scene: &Scene, state: &BeatState) -> Option<String> {
+    let challenge = state.challenge?;
+    let text = match state.play.score().cmp(&challenge) {
+        // A play in which a task starves has no score to compare.
+        _ if state.play.stars() == 0 => Text::BeatFriendAhead,
+        Ordering::Less => Text::BeatFriendBeaten,
+        Ordering::Equal => Text::BeatFriendMatched,
+        Ordering::Greater => Text::BeatFriendAhead,
+    };
+    let score = words::format_score(state.play.level(), challenge, scene.ui.lang);
+    Some(scene.translate_with(text, &[&score]))
 }
 
 fn board_stage(scene: &Scene, state: &BeatState) -> Html {

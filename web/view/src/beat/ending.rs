@@ -10,8 +10,9 @@ use switchyard_api::exercise::beat::{
     Level, MoveKind, Play, Resemblance, STARS_TO_SOLVE, Schedule, ScoreKind,
 };
 
-/// The height of a dot of waiting, in rows.
-const DOT_HEIGHT: f64 = 0.24;
+/// The height of a dot of waiting, in rows. Several lanes make the rows lower.
+const DOT_HEIGHT_UNDER_ONE_LANE: f64 = 0.24;
+const DOT_HEIGHT_UNDER_MORE_LANES: f64 = 0.55;
 
 /// Everything that the page shows of a finished play.
 #[derive(Clone, Debug, PartialEq)]
@@ -92,19 +93,27 @@ fn headline(play: &Play, resemblance: &Resemblance, better_moves: &[usize], lang
             fill_text(lang, Text::BeatPlayedNaive, &[&rival_name(&level.naive, lang)])
         }
         Resemblance::MostlyScheduler(departures) => {
-            let counts = [labels.len() - departures.len(), labels.len()];
-            let mut sentences =
-                vec![fill_text(lang, Text::BeatMostly, &[&counts[0], &counts[1], &scheduler])];
-            let mut numbers = Vec::new();
-            for (number, (index, _)) in (1..).zip(&labels) {
-                if better_moves.contains(index) {
-                    numbers.push(format!("{number}"));
+            let numbers_of = |indices: &[usize]| {
+                let mut numbers = Vec::new();
+                for (number, (index, _)) in (1..).zip(&labels) {
+                    if indices.contains(index) {
+                        numbers.push(format!("{number}"));
+                    }
                 }
-            }
-            if !numbers.is_empty() {
-                let text =
-                    if numbers.len() == 1 { Text::BeatBetterMove } else { Text::BeatBetterMoves };
-                sentences.push(fill_text(lang, text, &[&lang.join_with_and(&numbers)]));
+                lang.join_with_and(&numbers)
+            };
+
+            // The other moves are listed, unless the second sentence accounts for them all.
+            let names_others = !better_moves.is_empty() && better_moves.len() < departures.len();
+            let text = if names_others { Text::BeatMostlyExcept } else { Text::BeatMostly };
+            let followed_count = labels.len() - departures.len();
+            let others = numbers_of(departures);
+            let mut sentences =
+                vec![fill_text(lang, text, &[&followed_count, &labels.len(), &scheduler, &others])];
+            if !better_moves.is_empty() {
+                let is_one = better_moves.len() == 1;
+                let text = if is_one { Text::BeatBetterMove } else { Text::BeatBetterMoves };
+                sentences.push(fill_text(lang, text, &[&numbers_of(better_moves)]));
             }
             lang.join_sentences(sentences)
         }
@@ -211,17 +220,19 @@ fn summary(level: &Level, schedule: &Schedule, seconds: f64, lang: Lang) -> Boar
         return board;
     }
 
+    let dot_height =
+        if lane_count > 1.0 { DOT_HEIGHT_UNDER_MORE_LANES } else { DOT_HEIGHT_UNDER_ONE_LANE };
     let mut heights = vec![0.0; schedule.end() as usize];
     for task in 0..level.tasks.len() {
         for (count, second) in (1..).zip(level.waiting_seconds(schedule, task, schedule.end())) {
             let height = &mut heights[second as usize];
-            let area = span(second, second + 1, lane_count + *height, DOT_HEIGHT);
+            let area = span(second, second + 1, lane_count + *height, dot_height);
             let class =
                 if level.wait_limit.is_some_and(|limit| count > limit) { "dot bad" } else { "dot" };
             board
                 .pieces
                 .push(Piece::new(format!("dot-{task}-{second}"), class, area).of_task(task));
-            *height += DOT_HEIGHT;
+            *height += dot_height;
             board.rows = board.rows.max(area.bottom());
         }
     }

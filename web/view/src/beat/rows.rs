@@ -73,7 +73,8 @@ fn add_row(board: &mut Board, play: &Play, index: usize, lang: Lang) {
             (false, 0) => "flag good",
             (false, _) => "flag",
         };
-        add(format!("flag-{index}"), class, in_row(deadline, deadline), "", "");
+        let time = format_seconds(deadline);
+        add(format!("flag-{index}"), class, in_row(deadline, deadline), "", &time);
     }
     add(format!("note-{index}"), if is_bad { "note bad" } else { "note" }, row, &note, "");
 

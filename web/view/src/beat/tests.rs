@@ -69,7 +69,8 @@ fn check_ending(play: &Play) {
             let count = play.text().len();
             assert_eq!(in_headline[..2], [count - departures.len(), count], "{context}");
             assert_eq!(headline.contains("beat it"), played < scheduler, "{context}");
-            assert!(played <= scheduler, "{context}");
+            let is_accounted_for = in_headline.len() >= 2 + departures.len();
+            assert!(played == scheduler || played < scheduler && is_accounted_for, "{context}");
         }
         Resemblance::OwnWay => assert!(played <= scheduler, "{context}"),
         Resemblance::None if played == usize::MAX => assert!(in_headline[0] > in_headline[1]),

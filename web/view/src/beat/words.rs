@@ -34,10 +34,14 @@ pub fn goals(level: &Level, lang: Lang) -> [(String, String); 3] {
         ScoreKind::Late => Text::BeatBoundLate,
         ScoreKind::End => Text::BeatBoundEnd,
     };
-    let [first, second, third] = level.marks().map(|mark| match mark {
+    let marks = level.marks();
+    let [first, second, mut third] = marks.map(|mark| match mark {
         Some(score) => fill_text(lang, bound, &[&score]),
         None => fill_text(lang, Text::BeatBoundLimit, &[&level.wait_limit.unwrap_or_default()]),
     });
+    if marks[1] == marks[2] {
+        lang.translate(Text::BeatBoundSame).clone_into(&mut third);
+    }
     [
         (fill_text(lang, Text::BeatGoalNaive, &[&rival_name(&level.naive, lang)]), first),
         (lang.translate(Text::BeatGoalScheduler).to_owned(), second),
@@ -116,7 +120,10 @@ fn request(play: &Play, lang: Lang) -> String {
         }
         MoveKind::Order if level.worker_count > 1 => Text::BeatAskForWorker,
         MoveKind::Order => Text::BeatAskOrder,
-        MoveKind::Turns if level.hides_lengths => Text::BeatAskHidden,
+        MoveKind::Turns if level.hides_lengths => {
+            let has_new_task = (0..level.tasks.len()).any(|it| play.schedule().work_done(it) == 0);
+            if has_new_task { Text::BeatAskHidden } else { Text::BeatAskSecond }
+        }
         MoveKind::Turns => Text::BeatAskTurn,
     };
     lang.translate(text).to_owned()

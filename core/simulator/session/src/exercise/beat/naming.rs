@@ -19,9 +19,9 @@ const IN_LISTED_ORDER: [&str; 2] = ["fcfs", "easy"];
 /// The way in which a finished play resembles the level's rivals.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum Resemblance {
-    /// Every move follows the scheduler.
+    /// Every move follows the scheduler, and the play matches its score.
     Scheduler,
-    /// Every move follows the naive policy.
+    /// Every move follows the naive policy, and the play earns no star.
     Naive,
     /// The play matches the scheduler's score, and at least two thirds of its moves follow that
     /// policy. The list has the indices of the others in [`Play::moves`].
@@ -38,12 +38,14 @@ impl Play<'_> {
         let level = self.level();
         let departures = self.departures_from(&level.scheduler);
         let choice_count = self.text().len();
-        if departures.is_empty() {
-            Resemblance::Scheduler
-        } else if self.departures_from(&level.naive).is_empty() {
+
+        // A play that breaks a tie in another way can follow a rival and still miss its score.
+        if self.stars() == 0 && self.departures_from(&level.naive).is_empty() {
             Resemblance::Naive
         } else if self.stars() < STARS_TO_SOLVE {
             Resemblance::None
+        } else if departures.is_empty() {
+            Resemblance::Scheduler
         } else if 3 * departures.len() <= choice_count {
             Resemblance::MostlyScheduler(departures)
         } else {

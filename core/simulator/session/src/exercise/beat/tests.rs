@@ -275,3 +275,24 @@ fn only_a_departure_that_improves_on_the_scheduler_helps() {
         assert_eq!((departures.len(), play.moves_that_help(&departures)), (2, expected.to_vec()));
     }
 }
+
+#[test]
+fn a_play_that_breaks_ties_its_own_way_is_named_only_if_it_has_the_schedulers_score() {
+    let mut unnamed_count = 0;
+    for level in levels() {
+        let mut plays = vec![Play::new(level)];
+        while let Some(play) = plays.pop() {
+            if let Some(decision) = play.decision() {
+                let next = decision.options.iter().filter_map(|option| play.with_move(*option));
+                plays.extend(next.filter(|it| it.departures_from(&level.scheduler).is_empty()));
+                continue;
+            }
+
+            let is_named = play.resemblance() == Resemblance::Scheduler;
+            let has_its_score = play.score() == level.final_score(&level.scheduler.schedule);
+            assert_eq!(is_named, has_its_score, "{}: {}", level.key, play.text());
+            unnamed_count += usize::from(!is_named);
+        }
+    }
+    assert!(unnamed_count > 0);
+}
