@@ -230,8 +230,8 @@ async fn after_one_visit_playground_and_lessons_work_without_a_network() -> Resu
             figure.start().then(() => figure.state()).then(done, (error) => done(String(error)))";
         let state: Value = page.client.execute_async(figure, Vec::new()).await?;
         ensure!(state["playing"].is_boolean(), "a figure says {state}");
-        page.load("scenarios/en/").await?;
-        page.wait_for_js("a thumbnail", "one('.gallery img').naturalWidth > 0").await?;
+        page.load("scenarios/en/#textbook").await?;
+        page.wait_for_js("a thumbnail", "one('#textbook img').naturalWidth > 0").await?;
         page.client.goto(&format!("{}lab/", page.address)).await?;
         let text: String = page.evaluate("return document.body.innerText", Vec::new()).await?;
         ensure!(text.contains("not saved yet"), "a page that was never visited says {text:?}");

@@ -20,8 +20,8 @@ const CARDS: [(&str, &str); 6] = [
     ("homework", "homework/en/index.html"),
     ("teach", "guide/en/index.html"),
     ("build", "#build"),
-    ("research", "#metastable"),
-    ("nodes", "#figure-8"),
+    ("research", "#story=metastable"),
+    ("nodes", "#story=figure-8"),
 ];
 /// The size limit of a picture. Every version of it stays in the repository's history.
 const FILE_BYTES_MAX: usize = 700_000;

@@ -1,5 +1,5 @@
-//! The scenarios to start with, as picture cards. The landing page, the gallery and the
-//! playground's chooser all show this list.
+//! The scenarios to start with, as picture cards that open their stories. The landing page and the
+//! playground's chooser show this list, and the gallery some of its pictures.
 
 use crate::miniature::{
     card_html, consensus, failures, miniature, placement, run_builtin, schedules, standalone,
@@ -124,14 +124,19 @@ impl FeaturedCards {
     /// Returns the cards as a section of a page, with the HTML `aside` next to its heading.
     pub fn section_html(&self, lang: Lang, aside: &str) -> String {
         let item = |Card { key, question, title, picture }: &Card| {
-            card_html(&format!("play/#{key}"), question, title, picture)
+            card_html(&format!("play/#story={key}"), question, title, picture)
         };
         format!(
             "<section id=\"featured\"><div class=\"heading\"><h2>{}</h2>{aside}</div>\
              <ul class=\"picture-cards\">{}</ul></section>",
-            lang.pick("Twelve scenarios to start with", "从这十二个场景开始"),
+            lang.pick("Twelve stories to start with", "从这十二个故事开始"),
             self.cards(lang).map(item).collect::<String>(),
         )
+    }
+
+    /// Returns the `<svg>` element on the card of the scenario `key`, if it has a card.
+    pub fn picture(&self, key: &str, lang: Lang) -> Option<&str> {
+        self.cards(lang).find(|card| card.key == key).map(|card| card.picture.as_str())
     }
 
     fn cards(&self, lang: Lang) -> impl Iterator<Item = &Card> {
@@ -170,6 +175,14 @@ mod tests {
         ] {
             assert!(html.contains(&format!(">{fact}<")), "{fact}");
         }
+    }
+
+    #[test]
+    fn every_card_opens_a_built_in_story() {
+        let html = FeaturedCards::draw().unwrap().section_html(Lang::En, "");
+        let stories = switchyard_view::story::builtin_keys();
+        let linked = stories.filter(|key| html.contains(&format!("play/#story={key}\"")));
+        assert_eq!(linked.count(), FEATURED.len());
     }
 
     #[test]

@@ -38,7 +38,7 @@ pub fn build(out: &Path, featured: &FeaturedCards) -> Result<()> {
 
 fn body(lang: Lang, folder: &str, featured: &FeaturedCards) -> Result<String> {
     let gallery_link = format!(
-        "<a href=\"[[root]]scenarios/{folder}/index.html\">{}</a>",
+        "<a href=\"[[root]]scenarios/{folder}/index.html#featured\">{}</a>",
         lang.translate_with(Text::ChooserGallery, &[&builtin::ALL_SCENARIOS.len().to_string()]),
     );
     Ok(book::read_static(&format!("landing/{folder}.html"))?

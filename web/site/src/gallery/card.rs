@@ -1,17 +1,16 @@
 //! The cards of the site's gallery, topic by topic. Each opens a scenario in the playground (the
 //! simulator's page) or an experiment in the laboratory (the checkers' page).
 
+use super::groups::{GROUPS, Group, topic_name, topic_of};
 use super::related::{Link, RelatedPages};
 use super::thumbnail;
 use crate::learn::element::escape_xml;
 use anyhow::{Context as _, Result};
 use serde_json::{Value, json};
 use switchyard_api::builtin::{self, ALL_TITLES};
-use switchyard_laboratory::{Builtin, Group, builtins};
+use switchyard_laboratory::{self as laboratory, Builtin, builtins};
 use switchyard_navigation::SiteSection;
-use switchyard_view::text::{
-    Lang, SCENARIO_GROUPS, scenario_group, scenario_headline, scenario_summary, scenario_title,
-};
+use switchyard_view::text::{Lang, Text, scenario_headline, scenario_summary, scenario_title};
 
 /// The scenarios that the gallery does not list, because another one shows their subject better.
 /// The search still finds them, and their links work.
@@ -22,11 +21,22 @@ const UNLISTED: [&str; 3] = [
     "retries-in-flight",
     "widths-linear-relaxation",
 ];
+/// The number of cards whose titles describe a topic in the search.
+const TITLES_IN_SEARCH: usize = 4;
 
-/// A group of cards, matching a group in the scenario selector of the playground or the laboratory.
+/// The topics of the page, in its order.
+pub struct Topics {
+    /// The groups of scenarios, each with its topics.
+    pub groups: Vec<(&'static Group, Vec<Topic>)>,
+    pub laboratory: Vec<Topic>,
+}
+
+/// A list of cards, matching a group in the scenario selector of the playground or the laboratory.
 pub struct Topic {
     /// The topic's HTML anchor, which is the same in both languages.
     pub id: String,
+    /// The anchor of another of the selector's groups, whose cards this topic lists too.
+    pub alias: Option<String>,
     pub title: String,
     pub cards: Vec<Card>,
 }
@@ -36,7 +46,7 @@ pub struct Card {
     /// The site section that opens this card: the playground or the laboratory.
     section: SiteSection,
     key: &'static str,
-    pub title: String,
+    title: String,
     headline: String,
     /// Additional text for the site search.
     summary: String,
@@ -44,38 +54,73 @@ pub struct Card {
     pub related: Vec<Link>,
 }
 
-/// Returns the playground's topics, followed by the laboratory's.
-pub fn topics(lang: Lang) -> Result<Vec<Topic>> {
-    let related = RelatedPages::read(lang)?;
-    let mut topics = Vec::new();
-    for group in SCENARIO_GROUPS {
-        let keys =
-            ALL_TITLES.iter().map(|(key, _)| *key).filter(|key| scenario_group(key) == group);
-        let card = |key| {
-            Ok(Card { related: related.for_scenario(key)?, ..Card::from_scenario(key, lang)? })
-        };
-        let cards = keys.map(card).collect::<Result<_>>()?;
-        topics.push(Topic {
-            id: anchor(Lang::En.translate(group)),
-            title: lang.translate(group).to_owned(),
-            cards,
-        });
+impl Topics {
+    /// Collects the cards of all scenarios and experiments.
+    pub fn read(lang: Lang) -> Result<Self> {
+        let related = RelatedPages::read(lang)?;
+        let mut groups = Vec::new();
+        for group in &GROUPS {
+            let topics =
+                group.topics.iter().map(|label| Topic::of_scenarios(*label, &related, lang));
+            groups.push((group, topics.collect::<Result<_>>()?));
+        }
+
+        let laboratory =
+            laboratory::Group::ALL.map(|group| Topic::of_experiments(group, &related, lang));
+        Ok(Self { groups, laboratory: laboratory.into() })
     }
 
-    for group in Group::ALL {
+    /// Returns all topics.
+    pub fn iter(&self) -> impl Iterator<Item = &Topic> {
+        self.groups.iter().flat_map(|(_, topics)| topics).chain(&self.laboratory)
+    }
+}
+
+impl Topic {
+    /// Returns the cards that the page shows.
+    pub fn listed_cards(&self) -> impl Iterator<Item = &Card> {
+        self.cards.iter().filter(|card| card.is_listed())
+    }
+
+    /// Returns the topic's entry in the search data.
+    pub fn search_entry(&self, lang: Lang) -> Value {
+        let href = format!("index.html#{}", self.id);
+        let kind = lang.pick("Topic", "专题");
+        let titles: Vec<_> =
+            self.listed_cards().take(TITLES_IN_SEARCH).map(|card| card.title.as_str()).collect();
+        json!({ "href": href, "kind": kind, "page": self.title, "title": "", "text": titles.join(" · "), "keywords": "" })
+    }
+
+    fn of_scenarios(label: Text, related: &RelatedPages, lang: Lang) -> Result<Self> {
+        let mut cards = Vec::new();
+        for (key, _) in ALL_TITLES {
+            if topic_of(key) == label {
+                let related = related.for_scenario(key)?;
+                cards.push(Card { related, ..Card::from_scenario(key, lang)? });
+            }
+        }
+
+        let anchor_of = |label| anchor(Lang::En.translate(label));
+        Ok(Self {
+            id: anchor_of(label),
+            alias: (label == Text::GroupConsensus).then(|| anchor_of(Text::GroupStart)),
+            title: topic_name(label, lang).to_owned(),
+            cards,
+        })
+    }
+
+    fn of_experiments(group: laboratory::Group, related: &RelatedPages, lang: Lang) -> Self {
         let card = |builtin| Card {
             related: related.for_experiments(group),
             ..Card::from_experiment(builtin, lang)
         };
-        let cards = builtins().filter(|builtin| builtin.group == group).map(card).collect();
-        let title =
-            [SiteSection::Laboratory.name(lang), lang.pick(": ", "："), group.title().get(lang)]
-                .concat();
-        topics.push(Topic { id: anchor(&group.title().en), title, cards });
+        Self {
+            id: anchor(&group.title().en),
+            alias: None,
+            title: group.title().get(lang).to_owned(),
+            cards: builtins().filter(|builtin| builtin.group == group).map(card).collect(),
+        }
     }
-
-    topics.retain(|topic| !topic.cards.is_empty());
-    Ok(topics)
 }
 
 fn anchor(title: &str) -> String {
@@ -113,7 +158,7 @@ impl Card {
     }
 
     /// Returns whether the gallery's page shows this card.
-    pub fn is_listed(&self) -> bool {
+    fn is_listed(&self) -> bool {
         self.section != SiteSection::Playground || !UNLISTED.contains(&self.key)
     }
 
@@ -122,20 +167,15 @@ impl Card {
         format!("{}/#{}", self.section.folder(), self.key)
     }
 
-    /// Returns the card's image from the folder `thumbnails`. It has no alt text, since it adds
-    /// nothing to the headline.
-    pub fn image_html(&self, thumbnails: &str) -> String {
-        let file = thumbnail::file_name(self.section, self.key);
-        format!("<img src=\"{thumbnails}{file}\" alt=\"\" loading=\"lazy\">")
-    }
-
-    /// Returns the card as an HTML list item, with its image from the folder `thumbnails`.
+    /// Returns the card as an HTML list item, with its image from the folder `thumbnails`. The image
+    /// has no alt text, since it adds nothing to the headline.
     pub fn html(&self, thumbnails: &str) -> String {
         let link =
             |Link { href, label }: &Link| format!("<a href=\"{href}\">{}</a>", escape_xml(label));
         format!(
-            "<li>{}<h3><a href=\"[[root]]{}\">{}</a></h3><p>{}</p>{}</li>\n",
-            self.image_html(thumbnails),
+            "<li><img src=\"{thumbnails}{}\" alt=\"\" loading=\"lazy\">\
+             <h5><a href=\"[[root]]{}\">{}</a></h5><p>{}</p>{}</li>\n",
+            thumbnail::file_name(self.section, self.key),
             self.relative_url(),
             escape_xml(&self.title),
             escape_xml(&self.headline),
