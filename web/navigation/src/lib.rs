@@ -21,7 +21,7 @@ use switchyard_diagram::Language;
 pub enum SiteSection {
     /// The playground, which runs scenarios.
     Playground,
-    /// The gallery of scenarios and experiments.
+    /// The gallery of sandboxes, games, stories, scenarios and experiments.
     Scenarios,
     /// The laboratory, which checks histories and searches for counterexamples.
     Laboratory,
@@ -42,14 +42,14 @@ pub enum SiteSection {
 impl SiteSection {
     /// The sections that the header links to, in its order.
     pub const ALL: [Self; 8] = [
-        Self::Playground,
         Self::Scenarios,
+        Self::Playground,
+        Self::Laboratory,
         Self::Lessons,
         Self::Homework,
-        Self::Laboratory,
+        Self::Guide,
         Self::Manual,
         Self::Reference,
-        Self::Guide,
     ];
 
     /// Returns the section's folder, English name and Chinese name.

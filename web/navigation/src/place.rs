@@ -9,13 +9,13 @@ pub const BUILD_FRAGMENT: &str = "build";
 /// A top-level entry of the header.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Place {
-    /// The playground and the gallery.
+    /// The gallery, the playground and the laboratory.
     Play,
     /// The system builder, which is a mode of the playground.
     Build,
-    /// The lessons, the forms for homework and the laboratory.
+    /// The lessons, the forms for homework and the guide for teachers.
     Learn,
-    /// The manual, the reference and the guide for teachers.
+    /// The manual and the reference.
     Docs,
 }
 
@@ -25,12 +25,11 @@ impl Place {
     /// Returns the place that contains `section`.
     pub fn of(section: SiteSection) -> Self {
         match section {
-            SiteSection::Playground | SiteSection::Scenarios => Self::Play,
-            SiteSection::Lessons | SiteSection::Homework | SiteSection::Laboratory => Self::Learn,
-            SiteSection::Manual
-            | SiteSection::Reference
-            | SiteSection::Guide
-            | SiteSection::Development => Self::Docs,
+            SiteSection::Scenarios | SiteSection::Playground | SiteSection::Laboratory => {
+                Self::Play
+            }
+            SiteSection::Lessons | SiteSection::Homework | SiteSection::Guide => Self::Learn,
+            SiteSection::Manual | SiteSection::Reference | SiteSection::Development => Self::Docs,
         }
     }
 

@@ -39,6 +39,7 @@ impl Lab {
                 { self.top_bar(cx) }
                 <main class="parts">
                     <div class="bench">
+                        { self.introduction() }
                         { self.source_picker(cx) }
                         if let Some(error) = page_error { { error_alert("error", error) } }
                         if let Some(InputOrigin::File { note: Some(note), .. }) = self.displayed.as_ref().map(|displayed| &displayed.view_settings.origin) {
@@ -88,7 +89,6 @@ impl Lab {
         html! {
             <header class="top">
                 <a class="skip" href="#headline" onclick={skip}>{ translate!(language, "Skip to the picture", "跳到图") }</a>
-                <h1 class="unseen">{ SiteSection::Laboratory.name(language) }</h1>
                 { header_html(header::navigation("../", language, Some(SiteSection::Laboratory))) }
                 { header_html(header::search_button(language)) }
                 <div class="tools">
@@ -104,6 +104,20 @@ impl Lab {
                     </details>
                 </div>
             </header>
+        }
+    }
+
+    /// Renders the page's title and its purpose.
+    fn introduction(&self) -> Html {
+        html! {
+            <div class="purpose" data-testid="purpose">
+                <h1>{ SiteSection::Laboratory.name(self.language) }</h1>
+                <p>{ translate!(
+                    self.language,
+                    "Find out whether a design can go wrong: search thousands of runs for one that breaks a rule, and cut it down to a few steps. Some examples are flawed on purpose.",
+                    "检验一个设计会不会出错：从成千上万次运行中找出违反规则的那一次，再把它精简到几步。有些示例是故意留了缺陷的。"
+                ) }</p>
+            </div>
         }
     }
 
