@@ -1,4 +1,5 @@
-// The site's search over the scenarios and all books, and its dialog. web/site/src/book/search.rs writes what it reads.
+// The site's search over the things to do and all books, and its dialog. web/site/src/book/search.rs writes what it reads
+// about documents. Things to do are the entries with keywords, from web/site/src/gallery.rs and web/site/src/homework/forms.rs.
 
 /** @typedef {{href: string, page: string, title: string, text: string, keywords?: string, kind?: string}} Section */
 /** @typedef {Section & {kind: string, names: string[], head: string, all: string}} Entry */
@@ -16,10 +17,16 @@ const SOURCES = [
   { folder: "development", en: "For contributors", zh: "贡献者指南" },
 ];
 const WORDS = {
-  en: { label: "Search the site", hint: "Raft, retry, kubectl…", close: "Close", none: "Nothing found.", failed: "The search could not be loaded.", count: "Results: " },
-  zh: { label: "搜索本站", hint: "Raft、时间片、kubectl…", close: "关闭", none: "没有找到。", failed: "无法加载搜索。", count: "结果数：" },
+  en: { label: "Search the site", hint: "Raft, game, round robin…", close: "Close", none: "Nothing found.", failed: "The search could not be loaded.", count: "Results: " },
+  zh: { label: "搜索本站", hint: "Raft、游戏、负载均衡…", close: "关闭", none: "没有找到。", failed: "无法加载搜索。", count: "结果数：" },
 };
 const HITS_MAX = 20;
+/** The number of things to do that may stand before the best document. */
+const LEADING_MAX = 6;
+/** The words of a wish, such as "see why my tasks starve", that do not name its subject. */
+const FILLERS = new Set("a an and are can do does for how i in is me my of on see show the to want what when why with".split(" "));
+/** The endings in which the forms of an English word differ, the longest first. */
+const ENDINGS = "ation|ing|es|ed|e|s";
 const STYLE = `
 .search { width: min(640px, 100vw - 16px); max-width: none; max-height: min(640px, 88dvh); margin: max(8px, 8dvh) auto auto; padding: 0; flex-direction: column;
   color: var(--ink); background: var(--panel); border: 1px solid var(--line); border-radius: var(--r3); box-shadow: 0 24px 60px rgb(0 0 0 / 28%); font: 15px/1.45 var(--face); }
@@ -38,7 +45,16 @@ const STYLE = `
 .search mark { color: var(--accent); background: none; font-weight: 600; }`;
 
 const languageOf = (/** @type {string} */ tag) => /** @type {Language} */ (tag.startsWith("zh") ? "zh" : "en");
-const wordsOf = (/** @type {string} */ query) => query.toLowerCase().split(/\s+/).filter(Boolean).slice(0, 12);
+
+/**
+ * The words of a query, without fillers unless it has no others.
+ * @param {string} query
+ */
+function wordsOf(query) {
+  const words = query.toLowerCase().split(/[\s?？]+/).filter(Boolean).slice(0, 12);
+  const subjects = words.filter((word) => !FILLERS.has(word));
+  return subjects.length ? subjects : words;
+}
 
 /** @type {Map<string, Promise<any>>} */
 const loading = new Map();
@@ -66,18 +82,40 @@ const entries = (language) =>
       const address = new URL(`${source.folder}/${language}/search.json`, import.meta.url);
       return /** @type {Section[]} */ (await json(address)).map((part) => {
         const head = `${part.page} ${part.title} ${part.keywords ?? ""}`.toLowerCase();
-        const names = [(part.title || part.page).toLowerCase(), ...(part.keywords?.split(" ") ?? [])];
+        const names = [(part.title || part.page).toLowerCase(), ...(part.keywords?.toLowerCase().split(", ") ?? [])];
         return { kind: source[language], ...part, href: new URL(part.href, address).href, names, head, all: `${head} ${part.text.toLowerCase()}` };
       });
     });
     return (await Promise.all(lists)).flat();
   });
 
-/** Matches a word: in Latin letters only where a word begins, so that "raft" is not found in "draft". */
-const pattern = (/** @type {string} */ word) => (/^[a-z\d]/.test(word) ? "(?<![a-z])" : "") + word.replace(/[\\^$.*+?()[\]{}|]/g, "\\$&");
+/**
+ * Matches a word. In Latin letters it matches only where a word begins, so that "raft" is not found in "draft", and with any
+ * ending, so that "starve" is found in "starvation".
+ * @param {string} word
+ */
+function pattern(word) {
+  const literal = word.replace(/[\\^$.*+?()[\]{}|]/g, "\\$&");
+  if (!/^[a-z\d]/.test(word)) return literal;
+  const stem = word.match(`^([a-z]{4,}?)(?:${ENDINGS})$`)?.[1];
+  return `(?<![a-z])${stem ? `(?:${literal}|${stem}(?:${ENDINGS})?\\b)` : literal}`;
+}
 
 /**
- * How well an entry fits; 0 unless it has every word. A word counts most in a name: more at its start, and the more of it it is.
+ * How well an entry's title or one of its keywords fits a word: better at its start, and the more of it the word is.
+ * @param {Entry} entry
+ * @param {RegExp} word
+ */
+function nameScore(entry, word) {
+  const fit = (/** @type {string} */ name) => {
+    const [found] = name.matchAll(word);
+    return found ? (found.index ? 20 : 35) + (60 * found[0].length) / name.length : 0;
+  };
+  return Math.max(...entry.names.map(fit));
+}
+
+/**
+ * How well an entry fits; 0 unless it has every word. A word counts most in a name.
  * @param {Entry} entry
  * @param {RegExp[]} patterns
  */
@@ -86,14 +124,39 @@ function score(entry, patterns) {
   for (const word of patterns) {
     const found = entry.all.match(word);
     if (!found) return 0;
-    const fit = (/** @type {string} */ name) => {
-      const at = name.search(word);
-      return at < 0 ? 0 : (at ? 20 : 35) + (60 * found[0].length) / name.length;
-    };
-    const named = Math.max(...entry.names.map(fit));
+    const named = nameScore(entry, word);
     sum += Math.min(found.length, 4) + (entry.head.search(word) >= 0 ? 15 : 0) + (entry.title ? named / 3 : named);
   }
   return sum;
+}
+
+/**
+ * The entries to which `rate` gives points, the best first.
+ * @param {Entry[]} all
+ * @param {(entry: Entry) => number} rate
+ */
+function sortedBy(all, rate) {
+  const rated = all.map((entry) => ({ entry, points: rate(entry) })).filter(({ points }) => points > 0);
+  return rated.sort((a, b) => b.points - a.points).map(({ entry }) => entry);
+}
+
+const isThingToDo = (/** @type {Entry} */ entry) => entry.keywords !== undefined;
+
+/**
+ * The entries that have every word, some of them twice. The things to do whose names have the words come first. The best document
+ * and the best other thing to do follow, so that both kinds are in sight.
+ * @param {Entry[]} all
+ * @param {RegExp[]} patterns
+ */
+function ranked(all, patterns) {
+  const named = sortedBy(all.filter(isThingToDo), (entry) => {
+    const points = patterns.map((word) => nameScore(entry, word));
+    return points.includes(0) ? 0 : points.reduce((sum, next) => sum + next, 0);
+  });
+  const scored = sortedBy(all, (entry) => score(entry, patterns));
+  const bestDocument = scored.filter((entry) => !isThingToDo(entry)).slice(0, 1);
+  const bestThingToDo = scored.filter(isThingToDo).slice(0, 1);
+  return [...named.slice(0, LEADING_MAX), ...scored.slice(0, 1), ...bestDocument, ...bestThingToDo, ...scored];
 }
 
 /**
@@ -116,8 +179,8 @@ function corrected(word, all) {
 }
 
 /**
- * The best section of each page that has all the words, in the page's language; in the other one if there is none; else with typos
- * corrected.
+ * The things to do and the best section of each page that have all the words, in the page's language; in the other one if
+ * there is none; else with typos corrected.
  * @param {string} query
  * @returns {Promise<Hit[]>}
  */
@@ -125,12 +188,9 @@ export async function find(query) {
   const words = wordsOf(query);
   const within = async (/** @type {Language} */ language, spellings = words) => {
     const patterns = spellings.map((word) => new RegExp(pattern(word), "g"));
-    const scored = (await entries(language)).map((entry) => ({ entry, points: score(entry, patterns) }));
-    const best = scored.filter(({ points }) => points > 0).sort((a, b) => b.points - a.points).map(({ entry }) => entry);
-    // Something to run is always in sight.
-    const runnable = best.findIndex((entry) => entry.href.includes("/play/#"));
-    if (runnable > 2) best.splice(2, 0, ...best.splice(runnable, 1));
-    const pages = best.map((entry) => entry.href.replace(/\.html#.*/, ".html"));
+    const best = ranked(await entries(language), patterns);
+    // The sections of a document are one result, but each thing to do is its own.
+    const pages = best.map((entry) => (isThingToDo(entry) ? entry.href : entry.href.replace(/\.html#.*/, ".html")));
     return best.filter((_, place) => pages.indexOf(pages[place]) === place).slice(0, HITS_MAX);
   };
   // The English glossary has Chinese terms, and would be the only result for them.

@@ -27,16 +27,18 @@ const STYLE_SHEET_TAG: &str = "<link rel=\"stylesheet\" href=\"[[root]]teach/que
 /// or if a page cannot be written.
 pub fn build(out: &Path) -> Result<()> {
     for (lang, folder) in LANGUAGES {
-        let mut search_sections = Vec::new();
+        let mut search_entries = forms::search_entries(lang);
         for file in source_files(folder)? {
             let path = format!("{}/{folder}/{file}", SECTION.folder());
             let source = read_static(&path)?;
             write_page(out, &file, &source, lang).context(path)?;
-            search_sections.extend(extract_search_sections(&file, &searchable_html(&source)));
+            for section in extract_search_sections(&file, &searchable_html(&source)) {
+                search_entries.push(serde_json::to_value(section)?);
+            }
         }
 
         let search_file = out.join(SECTION.folder()).join(folder).join("search.json");
-        fs::write(search_file, serde_json::to_vec(&search_sections)?)?;
+        fs::write(search_file, serde_json::to_vec(&search_entries)?)?;
     }
     Ok(())
 }

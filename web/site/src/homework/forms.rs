@@ -1,8 +1,10 @@
-//! The table of the students' forms, from which the hub's cards and each page's switcher are made.
+//! The table of the students' forms, from which the hub's cards, each page's switcher and the
+//! forms' entries in the search are made.
 
 use crate::book::language_folder;
 use crate::miniature::{miniature, questions, schedules};
 use anyhow::Result;
+use serde_json::{Value, json};
 use switchyard_diagram::svg::SvgBuilder;
 use switchyard_view::text::Lang;
 
@@ -16,6 +18,8 @@ struct Form {
     name: [&'static str; 2],
     /// A description of the form's answers, in English and in Chinese.
     detail: [&'static str; 2],
+    /// The phrases by which students search for the form, separated by commas.
+    keywords: &'static str,
     draw: fn(&mut SvgBuilder, Lang) -> Result<()>,
 }
 
@@ -28,6 +32,8 @@ const FORMS: [Form; 5] = [
             "Get the Gantt chart and the waiting times under FCFS, SJF, round robin and more.",
             "得到先来先服务、短作业优先、时间片轮转等算法的甘特图和等待时间。",
         ],
+        keywords: "gantt chart, calculator, cpu scheduling, round robin, fcfs, sjf, srtf, turnaround time, \
+                   甘特图, 进程调度, 时间片轮转, 周转时间",
         draw: schedules::round_robin,
     },
     Form {
@@ -38,6 +44,7 @@ const FORMS: [Form; 5] = [
             "See whether rate monotonic, EDF or least laxity meets every deadline.",
             "看看速率单调、最早截止时间优先和最低松弛度优先能否满足所有截止时间。",
         ],
+        keywords: "real-time scheduling, rate monotonic, edf, 实时调度, 速率单调",
         draw: questions::periodic_tasks,
     },
     Form {
@@ -48,6 +55,7 @@ const FORMS: [Form; 5] = [
             "Get the Lamport and vector timestamps, and see which events are concurrent.",
             "得到 Lamport 时间戳和向量时间戳，看出哪些事件是并发的。",
         ],
+        keywords: "lamport clocks, vector clocks, 逻辑时钟, 向量时钟",
         draw: questions::events,
     },
     Form {
@@ -58,6 +66,7 @@ const FORMS: [Form; 5] = [
             "See whether Raft logs can occur, who can be elected, and which entries are safe.",
             "判断这些日志能否出现、谁能当选、哪些条目是安全的。",
         ],
+        keywords: "raft logs, raft 日志",
         draw: questions::logs,
     },
     Form {
@@ -68,6 +77,7 @@ const FORMS: [Form; 5] = [
             "Follow each acceptor’s promises, and see when a value is chosen.",
             "逐步查看每个接受者的承诺，以及值在何时被选定。",
         ],
+        keywords: "paxos rounds, acceptors, proposers",
         draw: questions::paxos,
     },
 ];
@@ -86,6 +96,29 @@ pub fn cards_html(lang: Lang) -> Result<String> {
         );
     }
     Ok(format!("<ul class=\"picture-cards forms\">{cards}</ul>"))
+}
+
+/// Returns the entries of the hub and of each form in the search data.
+pub fn search_entries(lang: Lang) -> Vec<Value> {
+    let entry = |href: &str, name: &str, text: &str, keywords: &str| {
+        let href = href.replace("[[root]]", "../../");
+        let keywords = format!("homework, practice, 作业, 习题, {keywords}");
+        json!({ "href": href, "page": name, "title": "", "text": text, "keywords": keywords })
+    };
+    let mut entries = vec![entry(
+        "index.html",
+        lang.pick("Check your homework", "核对习题答案"),
+        lang.pick(
+            "Type a question about scheduling, clocks, Raft or Paxos, and get its worked answer.",
+            "输入调度、时钟、Raft 或 Paxos 的习题，得到详细的解答。",
+        ),
+        "answers, 答案",
+    )];
+    for form in &FORMS {
+        let [name, detail] = [form.name, form.detail].map(|[en, zh]| lang.pick(en, zh));
+        entries.push(entry(form.address, name, detail, form.keywords));
+    }
+    entries
 }
 
 /// Returns the heading of the page `file`, which opens a menu of all forms.
