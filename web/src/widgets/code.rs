@@ -167,7 +167,7 @@ impl Component for CodeField {
         });
         let tab_indents = Rc::clone(&self.tab_indents);
         html! {
-            <div class="code">
+            <div class={classes!("code", mark.is_some().then_some("has-note"))}>
                 <div class="code-sheet">
                     <div class="code-lines" aria-hidden="true" translate="no">{ self.lines(cx.props()) }</div>
                     <textarea ref={self.area.clone()} id="script" data-testid="script" spellcheck="false" autocapitalize="off" autocomplete="off"

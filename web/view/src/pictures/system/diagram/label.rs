@@ -86,10 +86,15 @@ impl Label {
         let width = label.width(size);
         let advance: f64 = label.0.iter().map(|span| span.advance(size)).sum();
         let mut right = aligned_left(x, width, anchor) + width - advance;
-        for span in &label.0 {
+        for (index, span) in label.0.iter().enumerate() {
             let style = span.style(size);
             right += span.advance(size);
-            svg.text(right - text_width(style, &span.text), y, style, &span.text);
+            if index == 0 && label.0.len() > 1 {
+                // WebKitGTK rounds each letter to whole pixels. The excess must not fill the space.
+                svg.text(right, y, TextStyle { anchor: Anchor::End, ..style }, &span.text);
+            } else {
+                svg.text(right - text_width(style, &span.text), y, style, &span.text);
+            }
         }
         width
     }
