@@ -14,7 +14,7 @@ jobs:
     timeout-minutes: 360
     steps:
       - uses: actions/checkout@v7
-      - run: sudo apt-get update && sudo apt-get install --yes pandoc prometheus valgrind
+      - run: sudo apt-get update && sudo apt-get install --yes pandoc prometheus valgrind webkit2gtk-driver xvfb
       - run: cargo install --locked trunk@0.21.14
       - run: .ci/run --all
         env:

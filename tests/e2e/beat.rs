@@ -12,7 +12,7 @@ use crate::resilience::expect_accessible;
 use crate::sharing::copy_share_link;
 
 #[derive(Clone, Copy)]
-enum Device {
+pub enum Device {
     Mouse,
     Finger,
     Keys,
@@ -30,7 +30,7 @@ async fn tap(page: &Page, id: &str) -> Result<()> {
 }
 
 /// Makes the optimal moves of the open `level`, and waits for its three stars.
-async fn play_optimally(page: &Page, level: &Level, device: Device) -> Result<()> {
+pub async fn play_optimally(page: &Page, level: &Level, device: Device) -> Result<()> {
     page.expect_text("game-level", &[level.texts.title.translate("en")]).await?;
     let mut play = Play::new(level);
     for symbol in level.optimal_moves.chars() {

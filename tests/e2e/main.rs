@@ -78,6 +78,7 @@ mod layout;
 mod pseudo_locale;
 mod landing;
 mod navigation;
+mod gallery;
 mod shell; // The header, the chooser and the playback bar.
 mod lessons;
 mod teaching;
@@ -86,7 +87,7 @@ mod links;
 mod offline;
 mod site;
 mod screenshots;
-mod firefox;
+mod other_browsers; // Firefox and WebKit.
 mod trunk;
 
 use switchyard_tests::{harness, page};

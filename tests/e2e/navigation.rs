@@ -1,5 +1,5 @@
-//! Tests of site-wide navigation: the header, the search, the gallery, and handing a file over to
-//! the page that can read it.
+//! Tests of site-wide navigation: the header, the search, and handing a file over to the page that
+//! can read it.
 
 use anyhow::{Result, ensure};
 use fantoccini::key::Key;
@@ -56,24 +56,46 @@ pub async fn search_and_expect_first(page: &Page, query: &str, first: &str) -> R
 }
 
 #[tokio::test]
+async fn the_search_puts_things_to_do_before_documents() -> Result<()> {
+    with_page("search_things_to_do", async |page| {
+        page.load("scenarios/en/").await?;
+        for (query, first) in [
+            ("game", "play/#game"),
+            ("round robin", "play/#scheduling-sandbox"),
+            ("homework", "homework/en/index.html"),
+            ("负载均衡", "play/#scheduling-sandbox"),
+            ("election", "play/#raft-sandbox"),
+            ("starve", "play/#starvation"),
+            ("see why shortest job first starves", "reference/en/queue-sjf.html"),
+            ("embed", "embed/guide/en/figure.html"),
+            ("embed an election in my slides", "embed/guide/en/figure.html"),
+            ("raft", "play/#raft-sandbox"),
+        ] {
+            search_and_expect_first(page, query, first).await?;
+        }
+
+        // Dozens of things to do are about Raft, and they must not bury its documents.
+        let seventh = "return document.querySelectorAll('.search a')[6].href";
+        wait_for_result(page, seventh, "reference/en/consensus-raft.html").await
+    })
+    .await
+}
+
+#[tokio::test]
 #[ignore = "with --all"]
 async fn the_search_finds_the_right_page_first() -> Result<()> {
     with_page_under("search_first", "switchyard/", async |page| {
         page.load("scenarios/en/").await?;
-        page.client.find(fantoccini::Locator::Id("filter")).await?.send_keys("ketama ring").await?;
-        let shown = "return `(${[...document.querySelectorAll('.cards h3 a')].filter((it) => it.checkVisibility()).map((it) => it.hash)})`";
-        wait_for_result(page, shown, "(#sessions-ketama)").await?;
         for (query, first) in [
-            ("raft", "reference/en/consensus-raft.html"),
-            // A lesson comes before a reference page with the same title.
-            ("paxos", "learn/en/paxos.html"),
-            ("multi-paxos", "reference/en/consensus-multi_paxos.html"),
-            ("zab", "reference/en/consensus-zab.html"),
+            ("paxos", "play/#story=paxos-duel"),
+            ("zab", "play/#story=zab"),
+            ("gcra", "reference/en/admit-gcra.html"),
+            ("install", "manual/en/install.html"),
             ("autoscale", "play/#autoscaler-"),
             ("retry", "play/#retry-storm"),
             ("little's law", "learn/en/queues.html"),
-            ("时间片", "learn/zh/turns.html"),
-            ("一致性哈希", "reference/zh/balance-ring_hash.html"),
+            ("时间片", "play/index.html#jobs"),
+            ("一致性哈希", "play/#story=sessions-ketama"),
             ("选票瓜分", "play/#split-vote"),
             ("capacity planning", "play/#build"),
             ("kubcetl", "play/#cluster"),
@@ -87,36 +109,10 @@ async fn the_search_finds_the_right_page_first() -> Result<()> {
         page.press_with_control('k').await?;
         page.expect_focus("palette-words").await?;
         // The palette lists scenarios before pages, so this word must be in no scenario's title.
-        page.type_text("viewstamped").await?;
-        page.expect_text("entry", &["Reference", "Viewstamped Replication"]).await?;
+        page.type_text("sufferage").await?;
+        page.expect_text("entry", &["Reference", "Sufferage"]).await?;
         page.press(&[Key::Enter]).await?;
-        wait_for_result(page, "return location.href", "consensus-vr.html").await
-    })
-    .await
-}
-
-#[tokio::test]
-async fn the_gallery_leads_to_a_scenario_and_that_to_its_lesson() -> Result<()> {
-    with_page("gallery", async |page| {
-        // A topic's anchor unfolds it.
-        page.load("scenarios/en/#textbook").await?;
-        let cards = page
-            .evaluate::<usize>(
-                "return new Set([...document.querySelectorAll('.cards h3 a')].map(one => one.href)).size",
-                Vec::new(),
-            )
-            .await?;
-        let unlisted = 3;
-        let scenario_count = switchyard::builtin::ALL_SCENARIOS.len() - unlisted + switchyard::lab::builtins().count();
-        ensure!(cards == scenario_count, "{cards} of {scenario_count} have a card");
-        wait_for_result(page, "return String(document.querySelector('[open] .cards img').naturalWidth > 0)", "true").await?;
-        page.client.execute("document.querySelector('[href$=convoy-fcfs]').click()", Vec::new()).await?;
-        wait_for_result(
-            page,
-            "return document.querySelector('.lead switchyard-related a')?.href",
-            "learn/en/shortest.html",
-        )
-        .await
+        wait_for_result(page, "return location.href", "place-sufferage.html").await
     })
     .await
 }
@@ -189,28 +185,13 @@ async fn every_page_has_the_same_header_also_on_a_phone() -> Result<()> {
             page.click("menu").await?;
             let links = "return [...document.querySelectorAll('.site-map a')]
                 .filter(one => one.getBoundingClientRect().right <= innerWidth).map(one => one.innerText).join(', ')";
-            let expected = "Play, Playground, Scenarios, Build, System builder, Learn, Lessons, Homework, Laboratory, Docs, Manual, Reference, For teachers";
+            let expected = "Play, Scenarios, Playground, Laboratory, Build, System builder, Learn, Lessons, Homework, For teachers, Docs, Manual, Reference";
             wait_for_result(page, links, expected).await?;
             page.press(&[Key::Escape]).await?;
-            search_and_expect_first(page, "raft", "consensus-raft").await?;
+            search_and_expect_first(page, "raft", "play/#raft-sandbox").await?;
             if let Some(axe) = &axe {
                 check_accessibility(page, axe, &format!("the search on {path:?}")).await?;
             }
-        }
-        Ok(())
-    })
-    .await
-}
-
-#[tokio::test]
-#[ignore = "with --all"]
-async fn axe_finds_nothing_in_the_gallery() -> Result<()> {
-    let Some(axe) = axe_source()? else { return Ok(()) };
-    with_page("gallery_axe", async |page| {
-        for (width, path) in [(1440, "scenarios/en/"), (320, "scenarios/zh/")] {
-            page.set_viewport(width, 800).await?;
-            page.load(path).await?;
-            check_accessibility(page, &axe, path).await?;
         }
         Ok(())
     })
