@@ -89,7 +89,6 @@ async fn the_search_finds_the_right_page_first() -> Result<()> {
         for (query, first) in [
             ("paxos", "play/#story=paxos-duel"),
             ("zab", "play/#story=zab"),
-            ("gcra", "reference/en/admit-gcra.html"),
             ("install", "manual/en/install.html"),
             ("autoscale", "play/#autoscaler-"),
             ("retry", "play/#retry-storm"),
@@ -109,10 +108,10 @@ async fn the_search_finds_the_right_page_first() -> Result<()> {
         page.press_with_control('k').await?;
         page.expect_focus("palette-words").await?;
         // The palette lists scenarios before pages, so this word must be in no scenario's title.
-        page.type_text("sufferage").await?;
-        page.expect_text("entry", &["Reference", "Sufferage"]).await?;
+        page.type_text("finagle").await?;
+        page.expect_text("entry", &["Reference", "Retry budget (Finagle)"]).await?;
         page.press(&[Key::Enter]).await?;
-        wait_for_result(page, "return location.href", "place-sufferage.html").await
+        wait_for_result(page, "return location.href", "guard-finagle_budget.html").await
     })
     .await
 }

@@ -23,7 +23,7 @@ pub fn html(lang: Lang) -> Result<String> {
         let separator = lang.pick(": ", "：");
         doors += &format!(
             "<section class=\"door\"><h2>{name} <small>{}</small></h2>\
-             <a class=\"sandbox\" href=\"[[root]]{}\" aria-label=\"{label}{separator}{name}\">{}<strong>{label}</strong></a>{}</section>",
+             <a class=\"sandbox\" href=\"[[root]]{}\">{}<strong>{label}<span>{separator}{name}</span></strong></a>{}</section>",
             subject.tagline(lang),
             subject.sandbox_url(),
             draw_sandbox(subject, lang)?,
