@@ -121,7 +121,7 @@ async fn check_gallery(page: &Page) -> Result<()> {
 
 async fn check_scheduling_game(page: &Page) -> Result<()> {
     page.load("play/#schedule=1").await?;
-    play_optimally(page, &beat::levels()[0], Device::Keys).await
+    play_optimally(page, &beat::levels()[0], Device::Mouse).await
 }
 
 async fn check_raft_sandbox(page: &Page) -> Result<()> {
