@@ -12,7 +12,7 @@ use std::{
 };
 
 use anyhow::{Context, Result, ensure};
-use switchyard::{builtin, lab::LabInput, link};
+use switchyard::{builtin, exercise::beat, lab::LabInput, link, script::Role};
 use switchyard_view::embed::EmbedOptions;
 use switchyard_view::own_raft::RaftAddress;
 use switchyard_view::story;
@@ -83,7 +83,14 @@ impl Site {
             Some(extract::Application::Playground)
                 if matches!(&*fragment, "build" | "jobs" | "cluster" | "game" | "write") => {}
             Some(extract::Application::Playground)
-                if matches!(&*fragment, "periodic" | "practice=rm") => {}
+                if matches!(&*fragment, "periodic" | "practice=rm" | "schedule") => {}
+            Some(extract::Application::Playground)
+                if fragment.strip_prefix("write=").and_then(Role::from_key).is_some() => {}
+            Some(extract::Application::Playground)
+                if fragment
+                    .strip_prefix("schedule=")
+                    .and_then(|number| number.parse().ok())
+                    .is_some_and(|number| (1..=beat::levels().len()).contains(&number)) => {}
             Some(extract::Application::Playground)
                 if fragment
                     .strip_prefix("story=")
