@@ -297,7 +297,7 @@ export async function featured(tag) {
   const all = await once(address.href, () => json(address));
   const cards = all.map(({ key, question, title, picture }) => {
     const image = make("img", { src: Reflect.get(window, "switchyardImageUrl")(picture), alt: "", width: 304, height: 104 });
-    return make("li", {}, make("a", { href: `#${key}` }, image, make("strong", {}, question), make("span", {}, title)));
+    return make("li", {}, make("a", { href: `#story=${key}` }, image, make("strong", {}, question), make("span", {}, title)));
   });
   return make("ul", { className: "picture-cards" }, ...cards);
 }

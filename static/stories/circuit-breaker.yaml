@@ -12,22 +12,25 @@ steps:
   - when: w1 is paused
     after: 2500ms
     say:
-      en: The server has stalled. Calls time out, and their retries make the queue longer.
-      zh: 服务器停顿了。调用接连超时，重试又让队列变得更长。
+      en: The server stalls. Calls time out, and their retries make the queue longer.
+      zh: 服务器陷入停顿。调用接连超时，重试又让队列变得更长。
   - when: failures.breaker_open >= 1
     after: 1s
     say:
-      en: Too many calls have failed, so the breaker has opened. It refuses new calls at once.
-      zh: 失败的调用太多，熔断器断开了，新的调用一来就被拒绝。
+      en: Once too many calls have failed, the breaker opens and refuses new calls at once.
+      zh: 失败的调用一多，熔断器就断开，新的调用一来就被拒绝。
   - when: w1 is idle
     say:
-      en: With no new calls coming, the server has worked off its backlog.
-      zh: 没有新的调用进来，服务器清空了积压。
+      en: With no new calls coming, the server works off its backlog.
+      zh: 没有新的调用进来，服务器逐渐清空积压。
   - when: w1 is busy
     say:
       en: After four seconds, the breaker lets three trial calls through.
       zh: 四秒之后，熔断器放行三次试探调用。
   - after: 4s
     say:
-      en: They succeeded, so the breaker is closed again. Refusing a few calls saved the rest.
+      en: They succeed, so the breaker closes again. Refusing a few calls saves the rest.
       zh: 试探成功，熔断器重新闭合。拒绝少数调用，保住了其余的调用。
+    button:
+      en: Try a shorter wait
+      zh: 试试缩短等待

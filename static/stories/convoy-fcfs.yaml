@@ -12,14 +12,17 @@ steps:
   - after: 12s
     point: P2
     say:
-      en: P2 and P3 need only 3 s each. They could both have finished by now.
-      zh: P2 和 P3 各自只要 3 秒，本来早就可以完成了。
+      en: P2 and P3 need only 3 s each, yet they have to wait while P1 runs on.
+      zh: P2 和 P3 各自只要 3 秒，却只能看着 P1 一直运行。
   - when: task P2 running
     point: P2
     say:
-      en: P2 starts at last, after waiting eight times as long as it runs.
-      zh: P2 终于开始了，等待的时间是运行时间的八倍。
+      en: P2 starts only when P1 is done, after waiting eight times as long as it runs.
+      zh: P1 结束后 P2 才能开始，等待的时间是运行时间的八倍。
   - when: task P3 finished
     say:
-      en: The mean wait was 17 s. With the short tasks first, it would have been 3 s.
-      zh: 平均等待 17 秒。如果让短任务先运行，只需 3 秒。
+      en: The mean wait comes to 17 s. What if the short tasks went first?
+      zh: 算下来，平均要等 17 秒。如果让短任务先运行呢？
+    button:
+      en: Try shortest job first
+      zh: 试试最短作业优先

@@ -12,8 +12,8 @@ steps:
   - when: task "first" arrived
     point: first
     say:
-      en: “first” needs two, so it waits. As the head of the queue, it is promised a start at 10 s.
-      zh: “队首”需要两个处理器，只能等待。它排在最前，调度器为它预留了第 10 秒起的位置。
+      en: “first” arrives and needs two, so it waits. As the head of the queue, it is promised a start at 10 s.
+      zh: “队首”到达，它需要两个处理器，只能等待。它排在最前，调度器为它预留了第 10 秒起的位置。
   - when: task "second" arrived
     point: second
     say:
@@ -33,4 +33,7 @@ steps:
     point: second
     say:
       en: “second” starts 5 s late. EASY protects only the head of the queue.
-      zh: “第二位”晚了 5 秒才开始。EASY 只保护排在最前的作业。
+      zh: “第二位”要晚 5 秒才能开始。EASY 只保护排在最前的作业。
+    button:
+      en: Try a promise for every job
+      zh: 试试为每个作业预留

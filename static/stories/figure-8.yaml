@@ -18,8 +18,8 @@ steps:
   - when: log of n3 >= 2
     point: n3
     say:
-      en: n1 copies entry 2 to n3, so now a majority has it.
-      zh: n1 把第 2 条复制给 n3，现在多数节点都有它了。
+      en: n1 copies entry 2 to n3, so that a majority has it.
+      zh: n1 把第 2 条复制给 n3，这样多数节点就都有它了。
   - after: 10ms
     show: [commit]
     point: n1
@@ -35,13 +35,16 @@ steps:
     point: n5
     say:
       en: n3 and n4 elect n5, because its last entry, from term 3, is newer than theirs.
-      zh: n3 和 n4 选出了 n5：它的最后一条来自任期 3，比它们的都新。
+      zh: n3 和 n4 选出 n5：它的最后一条来自任期 3，比它们的都新。
   - when: on overwrite
     say:
       en: n5 overwrites entry 2, although a majority had it. Luckily, it was never committed.
-      zh: n5 覆盖了第 2 条，尽管多数节点都存过它。幸好它从未提交。
+      zh: n5 覆盖第 2 条，尽管多数节点都存过它。幸好它从未提交。
   - when: commit of leader >= 3
     point: n5
     say:
       en: So a leader counts copies only of its own term’s entries. Entry 3 commits all before it.
       zh: 所以领导者只为本任期的条目统计副本。第 3 条一提交，之前的条目也随之提交。
+    button:
+      en: Try committing by counting copies
+      zh: 试试按副本数提交

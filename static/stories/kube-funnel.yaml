@@ -22,5 +22,8 @@ steps:
       zh: 不过它的优先级高，调度器驱逐 batch-6，为它腾出位置。
   - when: services.urgent.ready >= 1
     say:
-      en: urgent-1 runs. Now batch-6 is pending, and each node’s row says why.
-      zh: urgent-1 运行起来了。现在轮到 batch-6 等待调度，每个节点那一行都写着原因。
+      en: urgent-1 starts. That leaves batch-6 pending, and each node’s row says why.
+      zh: urgent-1 随即启动。这下轮到 batch-6 等待调度，每个节点那一行都写着原因。
+    button:
+      en: Try it on an example cluster
+      zh: 在示例集群上试试

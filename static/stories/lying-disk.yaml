@@ -15,18 +15,18 @@ steps:
   - when: log of n1 > log of n3 and time >= 2.5s
     point: n3
     say:
-      en: n3 is cut off and falls behind, so every commit now relies on n2.
-      zh: n3 被隔离，日志落后了。现在每次提交都要靠 n2。
+      en: n3 is cut off and falls behind, so every commit relies on n2.
+      zh: n3 被隔离，日志逐渐落后，此后每次提交都要靠 n2。
   - when: time >= 5.5s
     point: n2
     say:
-      en: "n2’s disk has begun to lie: it reports writes as stored while they are only in its cache."
+      en: "n2’s disk begins to lie: it reports writes as stored while they are only in its cache."
       zh: n2 的磁盘开始说谎：数据还在缓存里，它就报告已经落盘。
   - when: n2 is down
     point: n2
     say:
-      en: n2 crashes and loses 64 writes. Some committed entries now exist only on n1.
-      zh: n2 宕机，丢了 64 次写入。一些已提交的条目现在只剩 n1 还有。
+      en: n2 crashes and loses 64 writes. That leaves some committed entries only on n1.
+      zh: n2 宕机，丢失 64 次写入。于是一些已提交的条目只剩 n1 还有。
   - when: on restart
     point: n1
     say:
@@ -37,3 +37,6 @@ steps:
     say:
       en: "{leader} is elected without those entries. Raft is only safe if disks keep their word."
       zh: "{leader} 缺少那些条目，却当选了。磁盘说话算数，Raft 才安全。"
+    button:
+      en: Try an honest disk
+      zh: 试试不说谎的磁盘

@@ -18,12 +18,15 @@ steps:
     after: 1s
     say:
       en: A processor is idle, so the scheduler starts a copy of map-50 on another node.
-      zh: 正好有处理器空闲，调度器就在另一个节点上启动了 map-50 的副本。
+      zh: 正好有处理器空闲，调度器就在另一个节点上启动 map-50 的副本。
   - when: batch.copies_won >= 1
     say:
       en: The copy finishes first. The original is cancelled, and the reduce tasks start.
-      zh: 副本先完成了。原任务被取消，归约任务随即开始。
+      zh: 副本率先完成。原任务被取消，归约任务随即开始。
   - when: batch.done >= 1
     say:
-      en: Three later copies lost their races, yet the job took 206 s. Without copies it takes 362 s.
-      zh: 后来的三个副本都没跑赢原任务，但作业只用了 206 秒；没有副本则要 362 秒。
+      en: Three later copies lose their races, and the job ends after 206 s. Were the copies worth it?
+      zh: 后来的三个副本都没跑赢原任务，作业在 206 秒时结束。这些副本值得吗？
+    button:
+      en: Try it without copies
+      zh: 试试不启动副本

@@ -16,8 +16,8 @@ steps:
       zh: 服务器停顿一秒，请求在队列里越积越多。
   - when: w1 is up
     say:
-      en: The stall is over. But clients give up after half a second, and they try again.
-      zh: 停顿结束了。可是客户端只等半秒，超时就重试。
+      en: The stall ends. But clients give up after half a second, and they try again.
+      zh: 停顿随即结束。可是客户端只等半秒，超时就重试。
   - after: 3s
     say:
       en: With the retries, about 140 attempts come each second, more than the server can handle.
@@ -30,3 +30,6 @@ steps:
     say:
       en: The cause is long gone, yet the outage feeds itself. To end it, limit the retries or the queue.
       zh: 诱因早已消失，故障却在自我维持。要结束它，就得限制重试或队列长度。
+    button:
+      en: Try a retry budget
+      zh: 试试重试预算

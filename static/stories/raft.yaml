@@ -5,6 +5,7 @@ title:
   zh: Raft 是怎样工作的
 scenario: raft-sandbox
 set: [workload.0.start=1h, "expect={}"]
+plain: true
 steps:
   - show: [nodes]
     say:
@@ -20,36 +21,41 @@ steps:
     show: [messages, votes]
     point: candidate
     say:
-      en: "{candidate}’s timer ran out, so it asks the others for their votes."
-      zh: "{candidate} 的计时器走完了，于是它请大家给自己投票。"
+      en: "{candidate}’s timer runs out, so it asks the others for their votes."
+      zh: "{candidate} 的计时器一走完，它就请大家给自己投票。"
   - when: commit of leader >= 1
     show: [roles]
     point: leader
     say:
-      en: A majority voted for {leader}, so it leads.
-      zh: 多数计算机把票投给了 {leader}，它成了领导者。
+      en: A majority votes for {leader}, so it leads.
+      zh: 多数计算机把票投给 {leader}，它就成为领导者。
   - do: {submit: {class: web, work: 10s}}
-    show: [clients, gateway, logs]
+    after: 30ms
+    show: [clients, gateway]
+    say:
+      en: A client sends a task to the gateway, whose job is to pass it to the leader.
+      zh: 客户端把任务发给网关，由网关转交给领导者。
+  - show: [logs]
     point: task
     say:
-      en: A client has sent task {task}, and {leader} has written it in its log.
-      zh: 客户端发来任务 {task}，{leader} 把它写进了自己的日志。
+      en: Each computer keeps a log, and {leader} writes task {task} in its own first.
+      zh: 每台计算机都有一份日志，{leader} 先把任务 {task} 写进自己的那份。
   - when: task T1 waiting or task T1 running or task T1 finished
     show: [commit]
     point: T1
     say:
-      en: A majority has stored T1, so it is committed.
-      zh: 多数计算机都存下了 T1，它就算提交了。
+      en: Once a majority has stored a copy of T1, it is committed.
+      zh: 等到多数计算机都存下 T1，它就算提交了。
   - when: task T1 running and no worker paused
     show: [workers]
     point: leader
     ask: {crash: leader}
     say:
-      en: A worker now runs T1. But what if you crash the leader, {leader}?
-      zh: 工作节点开始运行 T1。要是你让领导者 {leader} 宕机呢？
+      en: Only then does a worker run T1. But what if you crash the leader, {leader}?
+      zh: 提交之后，工作节点才运行 T1。要是你让领导者 {leader} 宕机呢？
   - when: on commit
     show: [all]
     point: T1
     say:
-      en: "{leader} has won a new election, which starts a new term, and T1 is still in its log."
-      zh: "{leader} 赢得了新一轮选举，新的任期由此开始，而 T1 仍在它的日志里。"
+      en: "A timer runs out again, {leader} wins a new term as leader, and T1 is still in its log."
+      zh: 计时器再次走完，{leader} 当选，开始新的任期，而 T1 仍在它的日志里。

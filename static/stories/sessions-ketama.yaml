@@ -17,7 +17,7 @@ steps:
     after: 1s
     say:
       en: node2 leaves. Only its own keys move, and they spread over all the others.
-      zh: node2 离开了。只有它的键需要迁移，而且分散到了其余各个节点。
+      zh: node2 离开。只有它的键需要迁移，而且分散到其余各个节点。
   - say:
       en: That is 20 % of the keys. With the hash modulo the number of nodes, it would be 81 %.
       zh: 迁移的键只占 20%。如果用哈希值对节点数取模，会有 81% 的键迁移。
@@ -25,4 +25,7 @@ steps:
     after: 1s
     say:
       en: node6 joins and takes its share. Again, no key moves between the nodes that stayed.
-      zh: node6 加入，分走了自己的一份。留下的节点之间，依然没有键迁移。
+      zh: node6 加入，分走自己的一份。留下的节点之间，依然没有键迁移。
+    button:
+      en: Try the hash modulo the nodes
+      zh: 试试哈希取模

@@ -30,7 +30,7 @@ steps:
     point: n2
     say:
       en: "n1 crashes. Its successor is already known: the nodes take turns, so view 1 belongs to n2."
-      zh: n1 宕机了。继任者早已确定：节点轮流当主节点，视图 1 轮到 n2。
+      zh: n1 宕机。继任者早已确定：节点轮流当主节点，视图 1 轮到 n2。
   - after: 160ms
     point: n3
     say:
@@ -47,3 +47,6 @@ steps:
     say:
       en: "{leader} starts view 1 with that log. Nobody competed, so no vote could be split."
       zh: "{leader} 带着这份日志开启视图 1。没有人竞选，也就不会出现选票瓜分。"
+    button:
+      en: Try it beside Raft and Zab
+      zh: 与 Raft、Zab 并排比较

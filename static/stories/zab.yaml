@@ -29,14 +29,14 @@ steps:
   - when: on commit
     after: 5ms
     say:
-      en: A majority has it, so n1 sends Commit. Raft would put that news in its next AppendEntries.
-      zh: 多数节点已经存下，n1 专门发出 Commit。Raft 则会让下一条 AppendEntries 捎带这个消息。
+      en: Once a majority has it, n1 sends Commit. Raft would put that news in its next AppendEntries.
+      zh: 多数节点存下之后，n1 专门发出 Commit。Raft 则会让下一条 AppendEntries 捎带这个消息。
   - when: n1 is down
     after: 166ms
     point: n2
     say:
-      en: "n1 has crashed. n2 notices first, but does not ask for votes: it announces its own."
-      zh: n1 宕机了。n2 最先察觉，但它不去拉票，而是公布自己投给了谁。
+      en: "n1 crashes. n2 notices first, but does not ask for votes: it announces its own."
+      zh: n1 宕机。n2 最先察觉，但它不去拉票，而是公布自己投给了谁。
   - after: 50ms
     point: n2
     say:
@@ -55,5 +55,8 @@ steps:
   - when: on leader change
     point: leader
     say:
-      en: Only now does {leader} lead, after election, discovery and syncing. Raft needs just the election.
-      zh: 直到这时 {leader} 才开始领导。Zab 要经过选举、发现、同步三个阶段，Raft 只需选举。
+      en: {leader} leads only after election, discovery and syncing. Raft needs just the election.
+      zh: 经过选举、发现、同步三个阶段，{leader} 才开始领导。Raft 只需选举。
+    button:
+      en: Try it beside Raft
+      zh: 与 Raft 并排比较

@@ -59,7 +59,7 @@ async fn the_story_of_scheduling_leads_to_the_story_of_raft() -> Result<()> {
     with_page("the_story_of_scheduling", async |page| {
         page.load("play/#story=scheduling&step=4").await?;
         page.expect_text("story-next", &["Make the balancer look"]).await?;
-        for phrase in ["Least connections picks", "grey run", "gone silent", "balancer dies"] {
+        for phrase in ["Least connections picks", "grey run", "goes silent", "balancer dies"] {
             page.click("story-next").await?;
             page.expect_text("story-say", &[phrase]).await?;
         }

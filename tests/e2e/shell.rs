@@ -50,8 +50,8 @@ async fn the_chooser_has_twelve_pictures_a_search_and_the_gallery() -> Result<()
         let pictures = "[...document.querySelectorAll('.picture-cards img')].filter((it) => it.naturalWidth).length === 12";
         page.wait_for_js("twelve pictures", pictures).await?;
         expect_accessible(page, "the chooser").await?;
-        page.client.find(Locator::Css("[href='#gang-deadlock'] img")).await?.click().await?;
-        page.expect_text("scenario", &["Deadlock in gang"]).await?;
+        page.client.find(Locator::Css("[href='#story=gang-deadlock'] img")).await?.click().await?;
+        page.expect_text("story-say", &["All eight processors are busy"]).await?;
 
         page.click("scenario").await?;
         page.expect_focus("scenario-words").await?;

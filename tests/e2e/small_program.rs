@@ -19,7 +19,7 @@ use crate::landing::wait_in_figure;
 const SMALL: &str = "small";
 const PLAYGROUND: &str = "playground";
 /// The number of steps of the opening story.
-const STORY_STEPS: usize = 8;
+const STORY_STEPS: usize = 9;
 
 const PROBE: &str = include_str!("small_program/probe.js");
 /// Script that asks for little data, so that `play/` does not fetch the playground in advance.

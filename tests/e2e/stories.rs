@@ -17,6 +17,11 @@ async fn expect_sentence(page: &Page, phrase: &str) -> Result<()> {
     page.expect_text("story-say", &[phrase]).await.map(drop)
 }
 
+/// Waits for the motion of the step with this `number` to end.
+async fn wait_for_step(page: &Page, number: usize) -> Result<()> {
+    page.wait_for_js("the end of the motion", &format!("one('[data-step=\"{number}\"]')")).await
+}
+
 async fn crash(page: &Page, node: &str) -> Result<()> {
     page.click_all(&[&format!("control-{node}"), "card-crash"]).await
 }
@@ -35,12 +40,14 @@ async fn the_opening_story_waits_and_survives_interference() -> Result<()> {
         expect_sentence(page, "These five computers").await?;
         page.press(&[Key::PageDown]).await?;
         expect_sentence(page, "until its timer runs out").await?;
+        wait_for_step(page, 2).await?;
 
         crash(page, "n1").await?;
         page.expect_text("story-hint", &["You have changed the run"]).await?;
         ensure!(page.text("story-say").await?.is_none());
         page.click("story-next").await?;
         let sentence = page.expect_text("story-say", &["asks the others"]).await?;
+        wait_for_step(page, 3).await?;
         ensure!(!sentence.contains("n1"), "{sentence}");
 
         for node in ["n2", "n3"] {
@@ -55,6 +62,22 @@ async fn the_opening_story_waits_and_survives_interference() -> Result<()> {
         page.click("story-leave").await?;
         page.expect_text("scenario", &["Raft sandbox"]).await?;
         Ok(())
+    })
+    .await
+}
+
+#[tokio::test]
+async fn a_story_tells_before_it_moves_and_ends_with_a_trial() -> Result<()> {
+    with_page("a_story_ends_with_a_trial", async |page| {
+        page.load("play/#story=convoy-fcfs").await?;
+        page.click("story-next").await?;
+        let is_early = "one('[data-step=\"1\"] .story-say')?.innerText.includes('only 3 s each')";
+        page.wait_for_js("the sentence before its step", is_early).await?;
+
+        page.press(&[Key::End]).await?;
+        page.expect_text("story-next", &["Try shortest job first"]).await?;
+        page.click("story-next").await?;
+        page.expect_text("lead", &["The mean wait falls from 17"]).await.map(drop)
     })
     .await
 }
@@ -90,10 +113,12 @@ async fn a_recorded_story_plays_in_a_page_of_another_origin() -> Result<()> {
         }
         page.click("story-next").await?;
         expect_sentence(page, "It has crashed.").await?;
+        wait_for_step(page, 2).await?;
         let health = page.attribute("[data-testid=control-n1]", "data-health").await?;
         ensure!(health.as_deref() == Some("crashed"), "{health:?}");
         page.click("story-next").await?;
         expect_sentence(page, "Another node leads.").await?;
+        wait_for_step(page, 3).await?;
         ensure!(page.attribute(leader, "data-testid").await? == successor);
         page.find("logs").await?;
         Ok(())
@@ -153,7 +178,7 @@ async fn the_opening_story_is_shared_and_leads_to_level_1_and_back() -> Result<(
         ensure!(link.ends_with("#story=raft"), "{link}");
 
         page.client.refresh().await?;
-        expect_sentence(page, "A client has sent").await?;
+        expect_sentence(page, "A client sends").await?;
         page.press(&[Key::End]).await?;
         page.expect_text("story-hint", &["Zab", "Viewstamped Replication"]).await?;
         page.click_all(&["menu", "present", "story-game"]).await?;

@@ -132,6 +132,7 @@ async fn the_story_of_an_unsafe_entry_ends_with_the_entry_erased() -> Result<()>
             page.click("story-next").await?;
             page.expect_text("story-say", &[sentence]).await?;
         }
+        page.expect_text("story-next", &["Keep exploring"]).await?;
         expect_simulated_logs(page, &["1 1 3 3 7"; 5]).await
     })
     .await

@@ -1,4 +1,5 @@
-//! The scenario chooser: the featured scenarios as picture cards, and a search over all of them.
+//! The scenario chooser: picture cards that open the featured stories, and a search over all
+//! scenarios.
 //!
 //! The site generator writes the cards, and an element in `static/header/header.js` fetches them.
 
@@ -8,9 +9,9 @@ use crate::state::{Command, Scene};
 use crate::widgets::dialog::Modal;
 use crate::{browser, page_url};
 use switchyard_navigation::SiteSection;
-use switchyard_view::library;
 use switchyard_view::own_raft::RaftAddress;
 use switchyard_view::text::{Lang, Text, scenario_group, scenario_headline, scenario_title};
+use switchyard_view::{library, story};
 use web_sys::{Element, HtmlInputElement};
 use yew::{
     Callback, Component, Context, Event, Html, InputEvent, KeyboardEvent, MouseEvent, TargetCast,
@@ -145,12 +146,17 @@ fn on_link_click(scene: &Scene) -> Callback<MouseEvent> {
     })
 }
 
-/// Closes the chooser and opens the scenario `key`, instead of the default effect of `event`.
-fn choose(emit: &Callback<Command>, event: &Event, key: &str) {
-    if let Some(index) = library::builtin_index(key) {
+/// Closes the chooser and opens the scenario or the story that `fragment` names, instead of the
+/// default effect of `event`.
+fn choose(emit: &Callback<Command>, event: &Event, fragment: &str) {
+    let command = match fragment.strip_prefix("story=") {
+        Some(wanted) => story::builtin_keys().find(|key| *key == wanted).map(Command::OpenStory),
+        None => library::builtin_index(fragment).map(Command::OpenBuiltin),
+    };
+    if let Some(command) = command {
         event.prevent_default();
         emit.emit(Command::CloseDialog);
-        emit.emit(Command::OpenBuiltin(index));
+        emit.emit(command);
     }
 }
 

@@ -1,6 +1,9 @@
 //! A story that is being read: opening one, and the commands that mean something else in it.
 
+mod trial;
 mod view;
+
+pub use trial::trial_callback;
 
 use crate::page::{Answer, Common, Effect, Mode, Opened, Opening, Response, RunChange};
 use crate::state::mode::{ModeFacts, StoryFacts};
@@ -14,6 +17,7 @@ use switchyard_api::scenario::from_text;
 use switchyard_text::with_language;
 use switchyard_view::actions::Verb;
 use switchyard_view::player::Player;
+use switchyard_view::speed::Speed;
 use switchyard_view::story::{
     Bookmark, OPENING_STORY, Progress, Reading, STEPS_MAX, Story, builtin_keys,
 };
@@ -132,6 +136,7 @@ impl Mode for StoryState {
             address: Rc::clone(&self.address),
             story: reading.map(|reading| Rc::clone(&reading.story)),
             pointed: reading.and_then(Reading::pointed),
+            tempo: common.player.tempo(),
         });
     }
 
@@ -151,6 +156,8 @@ impl Mode for StoryState {
                 }
             }
             Command::SeekEnd => self.skip_to(STEPS_MAX, common),
+            // Steps last from milliseconds to minutes, so no one speed suits a whole story.
+            Command::SetSpeed(tempo) => common.player.set_tempo(*tempo),
             Command::Play(_) if self.is_stranded() => return Response::Pass,
             // A click on a chart or a tier does nothing.
             Command::Play(_) | Command::Seek(_) | Command::Select(_) => {}
@@ -163,7 +170,6 @@ impl Mode for StoryState {
             | Command::SendTask
             | Command::Picture(_)
             | Command::Present(_)
-            | Command::SetSpeed(_)
             | Command::AutoSpeed
             | Command::SetLayout(_)
             | Command::ToggleDialog(_) => return Response::Pass,
@@ -214,6 +220,7 @@ impl Mode for StoryState {
 
     /// Lets the story's run go on, unless another has taken its place.
     fn leave(&mut self, common: &mut Common) {
+        common.player.set_tempo(Speed::default());
         if self.reading.is_some() && common.player.run_id() == common.frame.run_id {
             common.player.set_auto_speed();
             common.player.set_playing(!common.device.prefers_reduced_motion);

@@ -37,6 +37,7 @@ use switchyard_view::actions::Verb;
 use switchyard_view::frame::Frame;
 use switchyard_view::own_raft::RaftAddress;
 use switchyard_view::script::{role_for_picture, scripted_role};
+use switchyard_view::speed::Speed;
 use switchyard_view::text::{Lang, Text};
 
 /// The page state that determines an action's availability and effect.
@@ -59,6 +60,8 @@ pub struct ActionContext<'a> {
     pub is_presenting: bool,
     /// The key of the built-in story about the run.
     pub story_key: Option<&'static str>,
+    /// The speed that "Slower" and "Faster" change. In a story it is the tempo.
+    pub speed: Speed,
     /// Whether the stage (the page's animated area) shows the scenario's own picture, or `None` if
     /// no picture is available.
     pub shows_picture: Option<bool>,
@@ -78,6 +81,7 @@ impl<'a> ActionContext<'a> {
             has_level_begun: ui.mode.turns.map(|turns| turns.has_begun),
             is_presenting: ui.presentation.is_some(),
             story_key: ui.story_key(frame),
+            speed: ui.mode.story.as_ref().map_or(frame.chosen_speed, |story| story.tempo),
         }
     }
 
@@ -310,8 +314,7 @@ fn jump_forward(context: &ActionContext) -> Result<Command, String> {
 
 fn slower(context: &ActionContext) -> Result<Command, String> {
     context
-        .frame
-        .chosen_speed
+        .speed
         .slower()
         .map(Command::SetSpeed)
         .map_or_else(|| unavailable(context, Text::SlowestAlready), Ok)
@@ -319,8 +322,7 @@ fn slower(context: &ActionContext) -> Result<Command, String> {
 
 fn faster(context: &ActionContext) -> Result<Command, String> {
     context
-        .frame
-        .chosen_speed
+        .speed
         .faster()
         .map(Command::SetSpeed)
         .map_or_else(|| unavailable(context, Text::FastestAlready), Ok)

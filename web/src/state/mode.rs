@@ -8,6 +8,7 @@ use std::rc::Rc;
 use switchyard_api::script::Role;
 use switchyard_navigation::Place;
 use switchyard_view::pictures::{ClickAction, Parts};
+use switchyard_view::speed::Speed;
 use switchyard_view::story::Story;
 
 /// The description of the open mode. The default describes the plain run.
@@ -67,6 +68,8 @@ pub struct StoryFacts {
     pub story: Option<Rc<Story>>,
     /// The part of the picture at which the present step points.
     pub pointed: Option<ClickAction>,
+    /// The reader's factor on the speed of each step.
+    pub tempo: Speed,
 }
 
 impl ModeFacts {

@@ -81,6 +81,10 @@ pub struct Player {
     /// Whether the user has chosen the speed of this run.
     is_speed_chosen: bool,
     slow_motion: SlowMotion,
+    /// The factor by which real time is scaled, so that a story keeps the proportions of its steps.
+    tempo: Speed,
+    /// The real time for which playback still stands, while the reader takes in a sentence.
+    reading_pause: Duration,
     /// The limit on the automatic speed, as of the last frame.
     pace: Option<Pace>,
     /// Whether the timeline grows as the run is simulated, rather than showing its full length from
@@ -163,6 +167,8 @@ impl Player {
             speed,
             is_speed_chosen: false,
             slow_motion: SlowMotion::default(),
+            tempo: Speed::default(),
+            reading_pause: Duration::ZERO,
             pace: None,
             timeline_grows: false,
             carry: TimeRemainder::default(),
@@ -321,6 +327,21 @@ impl Player {
         self.cannot_keep_up = false;
     }
 
+    /// Returns the factor that applies on top of the speed.
+    pub fn tempo(&self) -> Speed {
+        self.tempo
+    }
+
+    /// Plays `tempo` times as fast as the speed says, within the range of [`Speed::TEMPOS`].
+    pub fn set_tempo(&mut self, tempo: Speed) {
+        self.tempo = tempo.clamp(*Speed::TEMPOS.start(), *Speed::TEMPOS.end());
+    }
+
+    /// Keeps the picture still for `pause` of real time, or until the next seek or input.
+    pub(crate) fn pause_for_reading(&mut self, pause: Duration) {
+        self.reading_pause = pause;
+    }
+
     /// Leaves the choice of speed to the player again.
     pub fn set_auto_speed(&mut self) {
         self.speed = self.initial_speed();
@@ -385,6 +406,7 @@ impl Player {
         self.target_cue = None;
         self.seek_target = None;
         self.link_fingerprints = None;
+        self.reading_pause = Duration::ZERO;
         self.slow_motion.reset();
         self.session.borrow_mut().apply_input(input)
     }

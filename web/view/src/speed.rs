@@ -3,6 +3,7 @@
 //! Fractions of a microsecond are carried from frame to frame, so that 1/100× for a minute is 0.6 s
 //! to the microsecond.
 
+use std::ops::RangeInclusive;
 use switchyard_api::clock::Duration;
 
 /// Numerator and denominator of each speed, slowest first.
@@ -51,6 +52,8 @@ impl Default for Speed {
 impl Speed {
     /// The index of the fastest speed.
     pub const FASTEST_INDEX: usize = SPEEDS.len() - 1;
+    /// The factors by which a reader can slow down or speed up a story: 1/10× to 5×.
+    pub const TEMPOS: RangeInclusive<Self> = Self(6)..=Self(11);
 
     /// Returns the speed at `index`, or the fastest if `index` is too large.
     pub fn from_index(index: usize) -> Self {

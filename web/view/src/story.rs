@@ -1,4 +1,4 @@
-//! Stories: real runs that stop at chosen points, say one sentence, and wait for the reader.
+//! Stories: real runs that say one sentence, play to a chosen point, and wait for the reader.
 //!
 //! A step is a breakpoint with a caption. [`Story`] is the contents of a file or a link,
 //! [`Reading`] leads a [`Player`](crate::player::Player) through it, and [`Recording`] makes one
@@ -8,12 +8,14 @@ mod file;
 mod plan;
 mod reading;
 mod recording;
+mod trial;
 #[cfg(test)]
 mod tests;
 
 pub use file::{STEPS_MAX, Story, StoryStep, TEXT_CHARS_MAX};
 pub use reading::{Bookmark, Limits, Progress, Reading};
 pub use recording::{Recording, Trigger};
+pub use trial::Trial;
 
 use crate::frame::Frame;
 

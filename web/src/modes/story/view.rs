@@ -47,7 +47,8 @@ fn contents(scene: &Scene, reading: &Reading) -> Html {
     let telling = if reading.is_narrated() {
         html! { <Caption ..scene.clone() /> }
     } else {
-        html! { <p class="story-say" data-testid="story-say">{ for sentence }</p> }
+        // With its key, each sentence is a new element, and fades in.
+        html! { <p key={reading.shown_position()} class="story-say" data-testid="story-say">{ for sentence }</p> }
     };
 
     html! {
@@ -107,14 +108,19 @@ fn buttons(scene: &Scene, reading: &Reading) -> Html {
     let offers_raft = has_ended && is_scheduling(scene, reading);
     let (label, command) = match progress {
         Progress::Stranded => (Text::StoryExplore, Command::CloseMode),
-        _ if offers_game || offers_raft => (Text::StorySandbox, exit(scene, reading)),
+        _ if offers_game => (Text::StorySandbox, exit(scene, reading)),
         _ if has_ended => (Text::StoryExplore, exit(scene, reading)),
         _ => (Text::StoryNext, Command::Step),
     };
+    // A figure has no room for the games and the tools that a trial needs.
+    let offers_trial = has_ended && scene.ui.embed.is_none();
+    let trial = if offers_trial { scene.extras.story_trial(scene, &reading.address) } else { None };
+    let is_last = reading.shown_position() == reading.story.steps.len();
     let label = match reading.button_label(scene.ui.lang) {
-        Some(own_label) if !has_ended => own_label,
+        Some(step_label) if !is_last || trial.is_some() => step_label,
         _ => scene.translate(label),
     };
+    let onclick = trial.unwrap_or_else(|| scene.command_callback(command));
     let has_left = reading.has_left_story();
     let is_at_start = progress == Progress::Telling && reading.position() == 1;
 
@@ -123,7 +129,7 @@ fn buttons(scene: &Scene, reading: &Reading) -> Html {
             <button class="lead-do secondary" data-testid="story-back" aria-disabled={is_at_start.to_string()} onclick={scene.command_callback(Command::StepBack)}>
                 { scene.translate(if has_left { Text::StoryReturn } else { Text::StoryBack }) }
             </button>
-            <button class={if offers_game || offers_raft { "lead-do secondary" } else { "lead-do" }} data-testid="story-next" onclick={scene.command_callback(command)}>{ label }</button>
+            <button class={if offers_game || offers_raft { "lead-do secondary" } else { "lead-do" }} data-testid="story-next" {onclick}>{ label }</button>
             if offers_raft {
                 <a class="lead-do" data-testid="story-raft" href={format!("#story={OPENING_STORY}")}>{ scene.translate(Text::StoryToRaft) }</a>
             }
@@ -149,9 +155,13 @@ fn footer(scene: &Scene, reading: &Reading, notice: Option<String>) -> Html {
         Some(notice) => notice.into(),
         None => other_protocols(scene, reading).unwrap_or_else(|| scene.translate(hint).into()),
     };
-    let (position, count) = (reading.position(), reading.story.steps.len());
+    let (position, count) = (reading.shown_position(), reading.story.steps.len());
     let has_sandbox = is_opening(scene, reading) || is_scheduling(scene, reading);
-    let label = if has_sandbox { Text::StorySkip } else { Text::StoryLeave };
+    let label = match has_sandbox {
+        true if position == count => Text::StorySandbox,
+        true => Text::StorySkip,
+        false => Text::StoryLeave,
+    };
 
     html! {
         <div class="story-foot">

@@ -1,6 +1,7 @@
 //! The playground's views for the pictures of topics.
 
 use crate::boards::{batch, elastic, resilience};
+use crate::modes::story::trial_callback;
 use crate::overlays::protocols::replica_rings;
 use crate::stage::{balance_controls, caption, gateway_controls, system};
 use crate::state::{Extras, Scene};
@@ -9,7 +10,7 @@ use crate::widgets::{headline, knob};
 use switchyard_diagram::svg::SvgBuilder;
 use switchyard_view::pictures::{Canvas, Comparison, Picture, draw_raced};
 use switchyard_view::wording::caption::StageCaption;
-use yew::{Html, html};
+use yew::{Callback, Html, MouseEvent, html};
 
 impl Extras for super::Playground {
     fn system_picture(&self, scene: &Scene) -> Option<Html> {
@@ -58,6 +59,10 @@ impl Extras for super::Playground {
 
     fn next_suggestion(&self, scene: &Scene) -> Html {
         html! { if scene.frame.at_end() { { next_suggestion_button(scene) } } }
+    }
+
+    fn story_trial(&self, scene: &Scene, key: &str) -> Option<Callback<MouseEvent>> {
+        trial_callback(scene, key)
     }
 
     fn knob(&self, scene: &Scene) -> Html {

@@ -5,7 +5,7 @@ use super::Scene;
 use switchyard_diagram::svg::SvgBuilder;
 use switchyard_view::pictures::{Canvas, Comparison, Picture};
 use switchyard_view::wording::caption::StageCaption;
-use yew::Html;
+use yew::{Callback, Html, MouseEvent};
 
 /// The optional views of a program. Each default shows nothing.
 pub trait Extras {
@@ -47,6 +47,11 @@ pub trait Extras {
     /// Renders the suggestion of what to try after the run has ended.
     fn next_suggestion(&self, _: &Scene) -> Html {
         Html::default()
+    }
+
+    /// Returns the effect of the button with which the built-in story `key` ends.
+    fn story_trial(&self, _: &Scene, _key: &str) -> Option<Callback<MouseEvent>> {
+        None
     }
 
     /// Renders the control for the scenario's adjustable parameter.

@@ -14,7 +14,14 @@ impl Player {
     /// Advances playback by `elapsed` real time. `is_out_of_time` reports when this frame's
     /// computation budget is spent. Playback pauses at the end of the run.
     pub fn advance(&mut self, elapsed: Duration, mut is_out_of_time: impl FnMut() -> bool) {
-        let elapsed = elapsed.min(FRAME_TIME_MAX);
+        if !self.reading_pause.is_zero() {
+            self.reading_pause = Duration(self.reading_pause.0.saturating_sub(elapsed.0));
+            self.catch_up(is_out_of_time);
+            return;
+        }
+
+        let elapsed =
+            self.tempo.to_simulated(elapsed.min(FRAME_TIME_MAX), &mut TimeRemainder::default());
         let (speed, limit) = self.current_speed_and_end();
         self.slow_motion.advance(elapsed, self.speed);
         let simulated = speed.to_simulated(elapsed, &mut self.carry);

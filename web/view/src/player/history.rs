@@ -18,6 +18,7 @@ impl Player {
         self.cannot_keep_up = false;
         self.stopped_at_violation = false;
         self.turn = None;
+        self.reading_pause = Duration::ZERO;
         self.slow_motion.reset();
 
         // Drop the side runs: those of compared policies, the one simulated ahead, and the one from

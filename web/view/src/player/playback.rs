@@ -1,6 +1,7 @@
 //! The part of a player's state that a link to its run does not hold.
 
 use super::Player;
+use crate::speed::Speed;
 use serde::{Deserialize, Serialize};
 
 /// The state of playback, by which another player can continue a run.
@@ -8,6 +9,7 @@ use serde::{Deserialize, Serialize};
 pub struct Playback {
     is_playing: bool,
     is_speed_chosen: bool,
+    tempo_index: usize,
     follows_scenario: bool,
     stopped_at_violation: bool,
 }
@@ -18,6 +20,7 @@ impl Player {
         Playback {
             is_playing: self.playing,
             is_speed_chosen: self.is_speed_chosen,
+            tempo_index: self.tempo.index(),
             follows_scenario: self.follows_scenario,
             stopped_at_violation: self.stopped_at_violation,
         }
@@ -27,6 +30,7 @@ impl Player {
     /// inputs then count as the user's own.
     pub fn resume(&mut self, playback: Playback) {
         self.is_speed_chosen = playback.is_speed_chosen;
+        self.set_tempo(Speed::from_index(playback.tempo_index));
         self.follows_scenario = playback.follows_scenario;
         self.stopped_at_violation = playback.stopped_at_violation;
         self.linked_inputs.clear();

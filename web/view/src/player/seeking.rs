@@ -149,6 +149,7 @@ impl Player {
         // Forget playback's rounding remainder, and the cue (key moment) at which it was to pause.
         self.carry = TimeRemainder::default();
         self.target_cue = None;
+        self.reading_pause = Duration::ZERO;
         self.slow_motion.reset();
         let mut session = self.session.borrow_mut();
         self.seek_target = (!session.advance(to, steps)).then_some(to);

@@ -27,7 +27,7 @@ const FILE_BYTES_MAX: usize = 100_000;
 /// The start of a link, which names the version of its packing.
 const LINK_PREFIX: &str = "s1.";
 
-const KEYS: [&str; 6] = ["version", "title", "scenario", "set", "exact", "steps"];
+const KEYS: [&str; 7] = ["version", "title", "scenario", "set", "exact", "plain", "steps"];
 const STEP_KEYS: [&str; 8] = ["do", "when", "after", "show", "point", "say", "ask", "button"];
 
 /// A run with the points at which it waits for the reader.
@@ -39,6 +39,8 @@ pub struct Story {
     pub config: RunConfig,
     /// Whether the sentences describe only the undisturbed run, and so follow no branch.
     pub is_exact: bool,
+    /// Whether messages and entries have plain words for names, until a step shows all parts.
+    pub is_plain: bool,
     /// The steps. A story that was read has at least one.
     pub steps: Vec<StoryStep>,
 }
@@ -114,6 +116,9 @@ impl Story {
                 }
             }
         }
+        if self.is_plain {
+            file += "\nplain: true";
+        }
         _ = write!(file, "\nexact: {}\nsteps:\n", self.is_exact);
 
         let mut previous = None;
@@ -173,7 +178,8 @@ fn read_story(root: &Node) -> Result<Story, ReadError> {
     }
     check_keys(root, &KEYS, &["version", "title", "scenario", "steps"])?;
     let title = field(root, "title", read_localised)?.unwrap_or_default();
-    let is_exact = field(root, "exact", |node| bool::deserialize(NodeDeserializer(node)))?;
+    let is_exact = field(root, "exact", read_flag)?.unwrap_or(false);
+    let is_plain = field(root, "plain", read_flag)?.unwrap_or(false);
     let config = read_config(root)?;
 
     let nodes = root.get("steps").map_or(&[][..], items);
@@ -190,7 +196,7 @@ fn read_story(root: &Node) -> Result<Story, ReadError> {
         shown = step.shown;
         steps.push(step);
     }
-    Ok(Story { title, config, is_exact: is_exact.unwrap_or(false), steps })
+    Ok(Story { title, config, is_exact, is_plain, steps })
 }
 
 fn read_config(root: &Node) -> Result<RunConfig, ReadError> {
@@ -272,6 +278,10 @@ fn read_parts(node: &Node) -> Result<Parts, ReadError> {
         parts = parts.with(Parts::from_name(&name).ok_or_else(unknown)?);
     }
     Ok(parts)
+}
+
+fn read_flag(node: &Node) -> Result<bool, ReadError> {
+    bool::deserialize(NodeDeserializer(node))
 }
 
 fn read_text(node: &Node) -> Result<String, ReadError> {

@@ -1,7 +1,7 @@
 //! The reader's way through a story: forward, back, and along the branches that they start.
 //!
-//! A sentence is shown only at the point for which it was found. As soon as time passes or the
-//! reader interferes, it is withdrawn, because it may no longer be true.
+//! The point of a step is found in advance, so its sentence is shown before the run plays there.
+//! As soon as the reader interferes, the sentence is withdrawn, because it may no longer come true.
 
 use super::file::{Story, StoryStep};
 use super::plan::{PLACEHOLDERS, Search, Stop, later};
@@ -18,6 +18,8 @@ use switchyard_text::selected_language;
 
 /// The simulated time for which a branch is searched for the next step.
 const BRANCH_PATIENCE: Duration = Duration::from_secs(30);
+/// The real time for which a new sentence is shown before its motion begins.
+const READING_PAUSE: Duration = Duration::from_millis(1_200);
 
 /// The limits that the page sets for a move.
 #[derive(Clone, Copy)]
@@ -33,7 +35,7 @@ pub struct Limits<'a> {
 pub enum Progress {
     /// The run waits at a step, and its sentence is shown.
     Telling,
-    /// The run plays towards the next step.
+    /// The run plays towards the next step, whose sentence is shown unless the reader has interfered.
     Playing,
     /// The reader has interfered, and the run waits. The next step can be reached.
     Branched,
@@ -146,6 +148,11 @@ impl Reading {
         self.stops.len()
     }
 
+    /// Returns the number of the step that the run plays towards, or else the [`Self::position`].
+    pub fn shown_position(&self) -> usize {
+        self.position() + usize::from(self.progress == Progress::Playing)
+    }
+
     /// Returns whether the last step has been reached.
     pub fn is_at_end(&self) -> bool {
         self.position() == self.story.steps.len()
@@ -174,15 +181,14 @@ impl Reading {
     /// Returns whether the run's own captions tell what happens, because an input of the reader's
     /// is taking effect.
     pub fn is_narrated(&self) -> bool {
-        let was_asked = self.current().is_some_and(|step| step.ask.is_some());
-        self.progress != Progress::Telling && (self.is_on_branch() || was_asked)
+        self.is_on_branch() && self.has_left_story()
     }
 
     /// Returns the sentence in pieces, each with whether it is a name from the run. There are none
-    /// unless the run waits at a step.
+    /// while the reader has left the story.
     pub fn sentence(&self, lang: Lang) -> Vec<(&str, bool)> {
         let mut pieces = Vec::new();
-        let Some((step, stop)) = self.current().zip(self.waiting_stop()) else { return pieces };
+        let Some((step, stop)) = self.told() else { return pieces };
         let mut rest = step.say.translate(lang.tag());
         while let Some((before, after)) = rest.split_once('{') {
             let (word, tail) = after.split_once('}').unwrap_or_default();
@@ -198,21 +204,25 @@ impl Reading {
         pieces
     }
 
-    /// Returns the label that the current step gives to the button that leads on, if any.
+    /// Returns the label that the sentence's step gives to the button that leads on, if any.
     pub fn button_label(&self, lang: Lang) -> Option<&str> {
-        self.waiting_stop()?;
-        Some(self.current()?.button.as_ref()?.translate(lang.tag()))
+        let (step, _) = self.told()?;
+        Some(step.button.as_ref()?.translate(lang.tag()))
     }
 
     /// Returns the part of the picture that the sentence is about.
     pub fn pointed(&self) -> Option<ClickAction> {
-        self.waiting_stop()?.pointed
+        let (_, stop) = self.told()?;
+        stop.pointed
     }
 
     /// Returns the parts that the picture leaves out. Those of a step appear on the way to it.
     pub fn hidden(&self) -> Parts {
-        let index = self.position() - usize::from(self.progress != Progress::Playing);
-        let hidden = Parts::ALL.without(self.story.steps[index].shown);
+        let shown = self.story.steps[self.shown_position() - 1].shown;
+        let mut hidden = Parts::ALL.without(shown);
+        if self.story.is_plain && shown != Parts::ALL {
+            hidden = hidden.with(Parts::NAMES);
+        }
         // The captions of a run that has left the story speak of roles and terms.
         if self.progress == Progress::Stranded { hidden.without(Parts::RING) } else { hidden }
     }
@@ -233,12 +243,17 @@ impl Reading {
         })
     }
 
-    /// Plays to the next step, or jumps to it if the run is already on its way.
+    /// Shows the next sentence and plays to its step. A motion that is under way is skipped.
     pub fn next(&mut self, player: &mut Player, limits: Limits) {
-        match self.progress {
-            Progress::Playing => self.arrive(player),
-            Progress::Telling | Progress::Branched if !self.is_at_end() => self.go(player, limits),
-            _ => {}
+        if self.progress == Progress::Playing {
+            let was_told = self.told().is_some();
+            self.arrive(player);
+            if !was_told {
+                return;
+            }
+        }
+        if self.progress != Progress::Stranded && !self.is_at_end() {
+            self.go(player, limits);
         }
     }
 
@@ -246,7 +261,11 @@ impl Reading {
     pub fn skip_to(&mut self, number: usize, player: &mut Player, limits: Limits) {
         let number = number.min(self.story.steps.len());
         while self.position() < number && self.progress != Progress::Stranded {
-            self.next(player, Limits { reduced_motion: true, ..limits });
+            if self.progress == Progress::Playing {
+                self.arrive(player);
+            } else {
+                self.go(player, Limits { reduced_motion: true, ..limits });
+            }
         }
     }
 
@@ -296,6 +315,15 @@ impl Reading {
 
     fn upcoming(&self) -> Option<&StoryStep> {
         self.story.steps.get(self.position())
+    }
+
+    /// Returns the step whose sentence is shown, with its point.
+    fn told(&self) -> Option<(&StoryStep, &Stop)> {
+        match self.progress {
+            Progress::Telling => self.current().zip(self.stops.last()),
+            Progress::Playing if !self.has_left_story() => Some((self.upcoming()?, &self.target)),
+            Progress::Playing | Progress::Branched | Progress::Stranded => None,
+        }
     }
 
     fn waiting_stop(&self) -> Option<&Stop> {
@@ -404,6 +432,9 @@ impl Reading {
             self.arrive(player);
         } else {
             player.play_briefly_to(self.target.at);
+            if !self.has_left_story() {
+                player.pause_for_reading(READING_PAUSE);
+            }
         }
     }
 

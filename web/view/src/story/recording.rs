@@ -37,7 +37,13 @@ impl Recording {
     pub fn new(session: &Session, title: &str) -> Self {
         let config = session.config().clone();
         Self {
-            story: Story { title: title.into(), config, is_exact: true, steps: Vec::new() },
+            story: Story {
+                title: title.into(),
+                config,
+                is_exact: true,
+                is_plain: false,
+                steps: Vec::new(),
+            },
             triggers: Vec::new(),
             times: Vec::new(),
             inputs: Vec::new(),

@@ -5,8 +5,9 @@ mod opening;
 mod scheduling;
 
 use super::*;
-use crate::pictures::{Canvas, Parts, Picture};
+use crate::pictures::{Canvas, Knob, Parts, Picture};
 use crate::player::Player;
+use crate::speed::Speed;
 use crate::text::{Lang, Text};
 use switchyard_api::clock::{Duration, Time};
 use switchyard_api::scenario::Input;
@@ -89,15 +90,75 @@ fn every_built_in_story_plays_to_its_end_in_both_languages() {
             }
 
             reader.reading.next(&mut reader.player, PLAY);
+            let announced = reader.sentence();
+            let start = reader.state();
             let mut frames = 0;
             while reader.reading.progress() == Progress::Playing {
-                assert_eq!(reader.sentence(), "", "{key}, step {number}");
+                assert!(
+                    frames > 10 || reader.state() == start,
+                    "{key} moves at once after {number}"
+                );
                 reader.animate();
                 frames += 1;
-                assert!(frames < 150, "{key}: the way from step {number} takes 15 s");
+                assert!(frames < 160, "{key}: the way from step {number} takes 16 s");
             }
+            assert_eq!(reader.sentence(), announced, "{key}, step {number}");
         }
     }
+}
+
+#[test]
+fn next_during_a_motion_leads_to_the_next_sentence() {
+    let mut reader = Reader::new(builtin(OPENING_STORY));
+    for number in 2..=4 {
+        reader.reading.next(&mut reader.player, PLAY);
+        assert_eq!(reader.reading.progress(), Progress::Playing);
+        assert_eq!(reader.reading.shown_position(), number);
+    }
+    assert_eq!(reader.sentence(), "A majority votes for n1, so it leads.");
+}
+
+#[test]
+fn half_the_tempo_doubles_the_length_of_every_motion() {
+    let count_frames = |key: &str, number: usize, tempo: &str| {
+        let mut reader = Reader::new(builtin(key));
+        reader.reading.skip_to(number, &mut reader.player, JUMP);
+        reader.player.set_tempo(Speed::from_label(tempo).unwrap());
+        reader.reading.next(&mut reader.player, PLAY);
+        let start = reader.state();
+        let mut frames = 0;
+        while reader.reading.progress() == Progress::Playing {
+            reader.animate();
+            frames += u32::from(reader.state() != start);
+        }
+        f64::from(frames)
+    };
+    // The first motion lasts milliseconds of simulated time, and the last one over a minute.
+    for (key, number) in [(OPENING_STORY, 3), (SCHEDULING_STORY, 2), ("mapreduce", 1)] {
+        let ratio = count_frames(key, number, "1/2") / count_frames(key, number, "1");
+        assert!((1.7..2.3).contains(&ratio), "{key}: {ratio}");
+    }
+}
+
+#[test]
+fn every_built_in_story_ends_with_the_trial_that_its_button_names() {
+    let mut trials = Vec::new();
+    for key in builtin_keys().filter(|key| *key != OPENING_STORY) {
+        let Story { config, steps, .. } = builtin(key);
+        let label = steps.last().unwrap().button.as_ref().expect(key).translate("en");
+        let target = match Trial::after(key).expect(key) {
+            Trial::Knob(index) => {
+                let knob = Knob::for_config(&config, Lang::En).unwrap();
+                assert_ne!(index, knob.chosen, "{key}");
+                knob.choices[index].label.replace('\u{a0}', " ")
+            }
+            Trial::Scenario(key) => switchyard_api::builtin::scenario(key).unwrap().title,
+            Trial::Fragment(fragment) => format!("#{fragment}"),
+        };
+        trials.push(format!("{label}: {target}"));
+    }
+    let expected = ["TODO"];
+    assert_eq!(trials, expected);
 }
 
 /// The sentences of an exact story cite names and numbers of its run. If a hash here changes, check
@@ -159,7 +220,7 @@ fn back_and_next_return_to_the_same_states() {
         reader.next();
         states.push((reader.state(), reader.sentence()));
     }
-    assert_eq!(states[2].1, "n1’s timer ran out, so it asks the others for their votes.");
+    assert_eq!(states[2].1, "n1’s timer runs out, so it asks the others for their votes.");
 
     for expected in states.iter().rev() {
         assert_eq!(&(reader.state(), reader.sentence()), expected);
@@ -181,7 +242,7 @@ fn a_story_goes_on_under_another_leader_until_no_majority_is_left() {
     }
     let leader = reader.player.frame().leader().unwrap().name.clone();
     assert_ne!(leader, "n1");
-    assert_eq!(reader.sentence(), format!("A majority voted for {leader}, so it leads."));
+    assert_eq!(reader.sentence(), format!("A majority votes for {leader}, so it leads."));
 
     let before = reader.state();
     reader.crash("follower");
@@ -338,14 +399,15 @@ fn the_picture_draws_only_the_parts_so_far() {
         (3, "data-testid=\"message\""),
         (4, ">leader<"),
         (5, "data-part=\"gateway\""),
-        (5, "data-part=\"logs\""),
-        (6, "commit-index"),
-        (7, "data-part=\"workers\""),
-        (8, "log-progress"),
-        (8, ">term 2<"),
+        (6, "data-part=\"logs\""),
+        (7, "commit-index"),
+        (8, "data-part=\"workers\""),
+        (8, "Least connections"),
+        (9, "log-progress"),
+        (9, ">term 2<"),
     ];
     let mut reader = Reader::new(builtin(OPENING_STORY));
-    for number in 1..=8 {
+    for number in 1..=9 {
         let frame = reader.player.frame();
         let hidden = reader.reading.hidden();
         let max =
@@ -357,6 +419,12 @@ fn the_picture_draws_only_the_parts_so_far() {
         let drawn = svg.finish([1_318.0, 410.0], Colour::Panel, "en", "", "");
         for (first, mark) in marks.into_iter().filter(|(first, _)| number <= *first) {
             assert_eq!(drawn.contains(mark), number == first, "{mark} at step {number}");
+        }
+        if number < 9 {
+            assert!(
+                !drawn.contains(">AppendEntries<") && !drawn.contains("no-op<"),
+                "step {number}"
+            );
         }
         assert_eq!(drawn.matches(">Vote for me?<").count(), if number == 3 { 4 } else { 0 });
         reader.next();

@@ -13,7 +13,7 @@ use crate::follow::unfinished::{count_in_transit, has_central_queue};
 use crate::layout::card::cut_off_label;
 use crate::numbers::format_rate;
 use crate::pictures::canvas::{clickable, test_group};
-use crate::pictures::{Canvas, ClickAction};
+use crate::pictures::{Canvas, ClickAction, Parts};
 use crate::quorum::reaches_majority;
 use crate::text::{Text, policy_name_by_key};
 use read::Read;
@@ -62,7 +62,10 @@ fn draw_card(svg: &mut SvgBuilder, canvas: &Canvas, outline: Area, area: Area) {
     let has_central_queue = has_central_queue(view);
     let is_late = view.binding == Binding::Late;
     let queue_count = if is_late { 2.0 } else { 1.0 };
-    let footer = has_backlog.then(|| PolicyFooter::new(canvas, area));
+    // The policies mean nothing to a reader who has met neither the workers nor any proper names.
+    let has_policies =
+        [Parts::WORKERS, Parts::NAMES].iter().any(|it| canvas.interaction.shows(*it));
+    let footer = (has_backlog && has_policies).then(|| PolicyFooter::new(canvas, area));
     let footer = footer.filter(|it| it.area.y - area.y >= queue_count * STRIP_HEIGHT_MAX);
     let mut body = footer.as_ref().map_or(area, |it| Area { height: it.area.y - area.y, ..area });
     let in_transit = if has_backlog { in_transit_label(canvas) } else { None };

@@ -17,6 +17,8 @@ struct StoredRecording {
     /// The scenario as YAML.
     scenario: String,
     exact: bool,
+    #[serde(default, skip_serializing_if = "std::ops::Not::not")]
+    plain: bool,
     steps: Vec<StoredStep>,
     /// The name of each trigger's category, and its delay.
     triggers: Vec<(Option<String>, Duration)>,
@@ -51,6 +53,7 @@ impl Recording {
             title: self.story.title.clone(),
             scenario: self.story.config.to_yaml(),
             exact: self.story.is_exact,
+            plain: self.story.is_plain,
             steps: self.story.steps.iter().zip(&self.times).map(StoredStep::new).collect(),
             triggers,
             inputs: self.inputs.clone(),
@@ -71,7 +74,13 @@ impl Recording {
         }
 
         let config = RunConfig::parse(&stored.scenario).ok()?;
-        let source = Story { title: stored.title, config, is_exact: stored.exact, steps };
+        let source = Story {
+            title: stored.title,
+            config,
+            is_exact: stored.exact,
+            is_plain: stored.plain,
+            steps,
+        };
         Some(Self { story: source, triggers, times, inputs: stored.inputs })
     }
 }

@@ -91,21 +91,23 @@ fn is_true(sentence: &str, frame: &Frame) -> bool {
         running.all(|node| node.replica.role == Role::Leader || node.election.is_some())
     } else if says("asks the others for their votes") {
         named.is_some_and(|node| node.health == Health::Up && node.replica.role == Role::Candidate)
-    } else if says("A majority voted for") {
+    } else if says("A majority votes for") {
         named.is_some_and(leads)
-    } else if says("has written it in its log") {
+    } else if says("sends a task to the gateway") {
+        view.tally.arrived > 0
+    } else if says("in its own first") {
         task.is_some() && named.is_some_and(has_task)
-    } else if says("so it is committed") {
+    } else if says("it is committed") {
         let is_committed = |node: &ControlView| {
             let mut entries = node.log.iter().filter(|it| it.index.0 <= view.control_tally.entries);
             entries.any(|entry| entry.what == EntryKind::Submit && entry.task == task)
         };
         view.control.iter().filter(|node| is_committed(node)).count() >= 3
-    } else if says("A worker now runs") {
+    } else if says("does a worker run") {
         let working = view.workers.iter().filter(|worker| worker.health == Health::Up);
         working.flat_map(|worker| &worker.running).any(|running| Some(running.id) == task)
             && named.is_some_and(leads)
-    } else if says("has won a new election") {
+    } else if says("wins a new term") {
         let started = past().find(|event| matches!(event.kind, EventKind::TaskStarted { .. }));
         let elected = notes().filter(|(_, note)| matches!(note, Why::BecameLeader { .. })).last();
         named.is_some_and(|node| {
@@ -129,7 +131,7 @@ fn read_with_interference(source: &Story, seed: u64) -> bool {
     for _ in 0..200 {
         let sentence = reader.sentence();
         let progress = reader.reading.progress();
-        assert_eq!(sentence.is_empty(), progress != Progress::Telling, "seed {seed}");
+        assert_eq!(sentence.is_empty(), reader.reading.has_left_story(), "seed {seed}");
         if progress == Progress::Telling {
             assert!(is_true(&sentence, &reader.player.frame()), "seed {seed}: {sentence}");
             if reader.reading.is_at_end() && remaining == 0 {
@@ -147,9 +149,13 @@ fn read_with_interference(source: &Story, seed: u64) -> bool {
         } else if progress == Progress::Stranded {
             reader.back();
             assert_eq!(reader.reading.progress(), Progress::Telling, "seed {seed}");
+        } else if progress == Progress::Playing {
+            // A sentence that is shown during a motion must be true at its end.
+            reader.reading.skip_to(reader.reading.shown_position(), &mut reader.player, PLAY);
+            assert!(sentence.is_empty() || sentence == reader.sentence(), "seed {seed}");
         } else {
             reader.reading.next(&mut reader.player, PLAY);
-            for _ in 0..rng.below(12) {
+            for _ in 0..rng.below(24) {
                 reader.animate();
             }
         }

@@ -56,11 +56,11 @@ fn each_sentence_describes_its_frame() {
     assert_eq!(ghost.frame.view.balance_policy.key, "round_robin");
     let [played, grey] = ghost.totals(&compared).map(|totals| totals.waited.round());
     assert!(
-        reader.sentence().contains(&format!("waited {played} s in all, against {grey} s")),
+        reader.sentence().contains(&format!("wait {grey} s in all, against {played} s")),
         "{played}, {grey}"
     );
     let chinese = reader.reading.sentence(Lang::Zh)[0].0;
-    assert!([played, grey].iter().all(|seconds| chinese.contains(&format!("等了 {seconds} 秒"))));
+    assert!([played, grey].iter().all(|seconds| chinese.contains(&format!("要等 {seconds} 秒"))));
     assert_eq!(tasks(&compared)[1].iter().sum::<usize>(), 2);
 
     let crashed = next_frame(&mut reader);
