@@ -30,11 +30,11 @@ steps:
       en: A majority votes for {leader}, so it leads.
       zh: 多数计算机把票投给 {leader}，它就成为领导者。
   - do: {submit: {class: web, work: 10s}}
-    after: 30ms
+    after: 75ms
     show: [clients, gateway]
     say:
-      en: A client sends a task to the gateway, whose job is to pass it to the leader.
-      zh: 客户端把任务发给网关，由网关转交给领导者。
+      en: A client sends a task to the gateway, which passes it on to {leader}.
+      zh: 客户端把任务发给网关，网关再转交给 {leader}。
   - show: [logs]
     point: task
     say:

@@ -55,7 +55,7 @@ steps:
   - when: on leader change
     point: leader
     say:
-      en: {leader} leads only after election, discovery and syncing. Raft needs just the election.
+      en: "{leader} leads only after election, discovery and syncing. Raft needs just the election."
       zh: 经过选举、发现、同步三个阶段，{leader} 才开始领导。Raft 只需选举。
     button:
       en: Try it beside Raft

@@ -157,10 +157,12 @@ fn footer(scene: &Scene, reading: &Reading, notice: Option<String>) -> Html {
     };
     let (position, count) = (reading.shown_position(), reading.story.steps.len());
     let has_sandbox = is_opening(scene, reading) || is_scheduling(scene, reading);
-    let label = match has_sandbox {
-        true if position == count => Text::StorySandbox,
-        true => Text::StorySkip,
-        false => Text::StoryLeave,
+    let label = if has_sandbox && position < count {
+        Text::StorySkip
+    } else if is_scheduling(scene, reading) {
+        Text::StorySandbox
+    } else {
+        Text::StoryLeave
     };
 
     html! {

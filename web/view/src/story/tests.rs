@@ -135,7 +135,7 @@ fn half_the_tempo_doubles_the_length_of_every_motion() {
     };
     // The first motion lasts milliseconds of simulated time, and the last one over a minute.
     for (key, number) in [(OPENING_STORY, 3), (SCHEDULING_STORY, 2), ("mapreduce", 1)] {
-        let ratio = count_frames(key, number, "1/2") / count_frames(key, number, "1");
+        let ratio = count_frames(key, number, "1/2×") / count_frames(key, number, "1×");
         assert!((1.7..2.3).contains(&ratio), "{key}: {ratio}");
     }
 }
@@ -157,7 +157,23 @@ fn every_built_in_story_ends_with_the_trial_that_its_button_names() {
         };
         trials.push(format!("{label}: {target}"));
     }
-    let expected = ["TODO"];
+    let expected = [
+        "Try it beside Raft: Leader crash: Raft, Multi-Paxos, Zab",
+        "Try it beside Raft and Zab: Network partition: Zab, Raft, VR",
+        "Try to beat the scheduler: #schedule",
+        "Try committing by counting copies: By counting replicas",
+        "Try a random wait: up to 20 ms",
+        "Try an honest disk: 0: honest",
+        "Try it without asking others: 0",
+        "Try a retry budget: Retry budget",
+        "Try a shorter wait: 500 ms",
+        "Try the hash modulo the nodes: Modulo hash",
+        "Try it on an example cluster: #cluster",
+        "Try shortest job first: Shortest job first",
+        "Try a promise for every job: Conservative backfilling",
+        "Try all or none: All or none, in order",
+        "Try it without copies: No copies",
+    ];
     assert_eq!(trials, expected);
 }
 
