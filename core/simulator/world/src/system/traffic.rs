@@ -147,7 +147,12 @@ impl ClientWindow {
 
     /// Returns the 99th percentile of the latency of the answered requests.
     pub fn answered_p99(&self) -> Option<Duration> {
-        Duration::from_secs_f64(self.latencies.statistic("p99", 0)?)
+        self.answered_percentile("p99")
+    }
+
+    /// Returns the percentile `name`, such as `p95`, of the latency of the answered requests.
+    pub fn answered_percentile(&self, name: &str) -> Option<Duration> {
+        Duration::from_secs_f64(self.latencies.statistic(name, 0)?)
     }
 
     pub(super) fn prepend(&mut self, earlier: &Self) {

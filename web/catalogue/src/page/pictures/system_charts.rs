@@ -9,7 +9,7 @@ texts! {
     SystemRunSummary: "{0} of requests fail, and the rest have a p99 latency of {1}.", "{0} 的请求失败，其余请求的 p99 延迟为 {1}。";
 
     TrendTab: "Over time", "随时间变化";
-    TrendLatency: "p99 latency", "p99 延迟";
+    TrendLatency: "{0} latency", "{0} 延迟";
     TrendLogScale: "log scale", "对数刻度";
     TrendErrors: "Error rate", "错误率";
     TrendLoad: "Load", "负载";

@@ -5,16 +5,18 @@ use crate::numbers::{format_flow, format_seconds, format_share, format_trimmed};
 use crate::pictures::system::marks::{WAITING, WORKING};
 use crate::text::{Lang, Text};
 use crate::ticks::axis_max;
-use switchyard_api::clock::Time;
+use switchyard_api::clock::{Duration, Time};
 use switchyard_api::diagnosis::{Goal, GoalKind};
 use switchyard_api::scenario::model::ArrivalProcess;
-use switchyard_api::system::{SystemHistory, Window};
+use switchyard_api::system::{ClientWindow, SystemHistory, Window};
 use switchyard_diagram::svg::Colour;
 
 /// The ratio of the highest latency to the lowest from which the axis is logarithmic.
 const LOG_RATIO_MIN: f64 = 20.0;
 /// The lowest latency on a logarithmic axis, in seconds.
 const LOG_LATENCY_MIN: f64 = 1e-4;
+/// The percentile of the latency that is plotted unless a goal limits another.
+const USUAL_PERCENTILE: &str = "p99";
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Quantity {
@@ -86,9 +88,12 @@ impl Quantity {
         }
     }
 
-    /// Reads the quantity from `window`. A backlog is that of `tier`.
-    fn read(self, window: &Window, tier: Option<usize>) -> Option<f64> {
+    /// Reads the quantity from `window`. A backlog is that of `tier`, and a latency is at `percentile`.
+    fn read(self, window: &Window, tier: Option<usize>, percentile: &str) -> Option<f64> {
         Some(match self {
+            Self::Latency if percentile != USUAL_PERCENTILE => {
+                latency_at(&window.clients, percentile)?.as_secs_f64()
+            }
             // Requests that were refused at once say nothing about latency.
             Self::Latency => {
                 window.clients.p99.filter(|it| !it.latency.is_zero())?.latency.as_secs_f64()
@@ -144,10 +149,16 @@ impl Panel {
 
     fn new(system: &SystemFrame, quantity: Quantity, goal: Option<&Goal>, lang: Lang) -> Self {
         let class = goal.and_then(Goal::class).unwrap_or_default();
+        // A design that meets its goal must not be drawn above the goal's line.
+        let percentile = match goal.and_then(|goal| goal.metric.rsplit_once('.')) {
+            Some((_, name)) if name.starts_with('p') => name,
+            _ => USUAL_PERCENTILE,
+        };
+        let subject = if quantity == Quantity::Latency { percentile } else { class };
         let points = |history: &SystemHistory| -> Vec<(Time, f64)> {
             let tier = history.topology.tier_of_class(class);
             let windows = history.windows.iter();
-            windows.filter_map(|it| Some((it.end, quantity.read(it, tier)?))).collect()
+            windows.filter_map(|it| Some((it.end, quantity.read(it, tier, percentile)?))).collect()
         };
         let ghost = match &system.previous {
             Some(run) if quantity != Quantity::Load => points(&run.history),
@@ -155,7 +166,7 @@ impl Panel {
         };
         Self {
             quantity,
-            title: lang.translate_with(quantity.title(), &[class]),
+            title: lang.translate_with(quantity.title(), &[subject]),
             points: points(system.history()),
             ghost,
             limit: goal.map(|goal| goal.max),
@@ -202,5 +213,40 @@ impl Axis {
     /// Converts `value` to the coordinate in which the axis is linear.
     pub fn linear(&self, value: f64) -> f64 {
         if self.is_logarithmic { value.ln() } else { value }
+    }
+}
+
+/// Returns the latency at `percentile`, such as `p95`. If so many requests have failed that the
+/// percentile lies among them, their timeouts must not look like quick answers.
+fn latency_at(clients: &ClientWindow, percentile: &str) -> Option<Duration> {
+    let quantile: f64 = percentile.replace('p', "0.").parse().ok()?;
+    let answered = clients.answered_percentile(percentile);
+    if clients.error_rate()? <= 1.0 - quantile {
+        return answered;
+    }
+    let failed = clients.median_failed.map(|request| request.latency);
+    answered.max(failed).filter(|latency| !latency.is_zero())
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+    use crate::player::Player;
+    use switchyard_api::scenario::RunConfig;
+
+    #[test]
+    fn a_run_that_meets_its_goal_stays_under_the_line_of_that_goal() {
+        // The median is about 7 ms and the 99th percentile about 46 ms.
+        let text = "{version: 1, until: 20s, nodes: [{name: web, count: 8}, {name: db, count: 8}], \
+            workload: [{class: web, nodes: [web], arrivals: {poisson: {rate: 200}}, \
+            service: {fixed: 100us}, threads: 100, calls: db}, \
+            {class: db, nodes: [db], service: {exponential: {mean: 10ms}}}], \
+            expect: {requests.latency.p50: {max: 0.025}}}";
+        let mut player = Player::new(RunConfig::parse(text).unwrap()).unwrap();
+        player.set_lookahead_enabled(true);
+        let frame = player.frame_after_lookahead();
+        let latency = &Panel::all(frame.system().unwrap(), Lang::En)[0];
+        assert_eq!(latency.title, "p50 latency");
+        assert!((0.005..0.025).contains(&latency.peak()), "{}", latency.peak());
     }
 }
