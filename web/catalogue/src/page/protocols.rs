@@ -27,6 +27,7 @@ texts! {
     ViolatedAt: "{0} violated at {1}: see why", "{1} 违反{0}：查看原因";
     SeeWhy: "Show why", "查看原因";
     LaneViolatedSafety: "{0} violated safety: {1}.", "{0} 违反了安全性：{1}。";
+    LanesElectFirst: "Each protocol begins by choosing a leader. Which has one first?", "每种协议都要先选出领导者。哪一个最快？";
     LanesNoneRecovered: "The leader is gone. Which lane answers first?", "领导者失联了。哪一个先恢复服务？";
     LanesSomeRecovered: "Answering again: {0}. Not yet: {1}.", "{0} 已恢复服务，{1} 还没有。";
     LanesAllRecovered: "All answer again: {0} after {1}, {2} only after {3}.", "全部恢复服务：{0} 用了 {1}，{2} 用了 {3}。";

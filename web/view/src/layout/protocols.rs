@@ -105,6 +105,16 @@ fn unavailable_for(lane: &Frame) -> Option<Duration> {
         .map(|it| lane.view.now.since(it.fault))
 }
 
+/// Returns the seconds that the lane has taken to answer again. After a fault of its leader they
+/// count from that fault, as the phases do, and not from the next write of the probe.
+fn recovery_seconds(lane: &Frame) -> f64 {
+    let probe = probe_metrics(lane);
+    match probe.failover {
+        Some(Failover { fault, answered: Some(at), .. }) => at.since(fault).as_secs_f64(),
+        _ => probe.last_outage,
+    }
+}
+
 /// Returns a sentence that compares the lanes, or `None` before any failover or safety violation.
 pub fn headline(lanes: &[Frame], lang: Lang) -> Option<String> {
     let names = protocol_names(lanes, lang);
@@ -127,12 +137,11 @@ pub fn headline(lanes: &[Frame], lang: Lang) -> Option<String> {
     let available = names_where(&|lane| !is_unavailable(lane));
     let unavailable = names_where(&is_unavailable);
 
-    let outages = || lanes.iter().map(|lane| probe_metrics(lane).last_outage);
+    let outages = || lanes.iter().map(recovery_seconds);
     let [shortest, longest] =
         [outages().reduce(f64::min)?, outages().reduce(f64::max)?].map(format_short_time);
-    let names_with_outage = |time: &str| {
-        names_where(&|lane| format_short_time(probe_metrics(lane).last_outage) == time)
-    };
+    let names_with_outage =
+        |time: &str| names_where(&|lane| format_short_time(recovery_seconds(lane)) == time);
 
     Some(if available.is_empty() {
         lang.translate(Text::LanesNoneRecovered).to_owned()
@@ -155,16 +164,18 @@ pub fn availability_cell(lane: &Frame, lang: Lang) -> Cell {
         is_bad: true,
         ..text_cell(format!("× {}", lang.translate_with(text, &[value])))
     };
-    let outage = format_short_time(probe.last_outage);
     match (lane.view.broken, unavailable_for(lane)) {
         (Some(violation), _) => {
             bad(Text::LaneViolation, lang.translate(invariant_text(violation.invariant)))
         }
-        _ if probe.unavailable => bad(Text::LaneNotAnswering, &outage),
         (_, Some(waited)) => bad(Text::LaneNotAnswering, &format_short_time(waited.as_secs_f64())),
+        _ if probe.unavailable => {
+            bad(Text::LaneNotAnswering, &format_short_time(probe.last_outage))
+        }
         _ if !has_probe(lane) => Cell::default(),
         _ if probe.answered == 0 => text_cell(lang.translate(Text::LaneStarts)),
         _ if probe.failover.is_some() => {
+            let outage = format_short_time(recovery_seconds(lane));
             text_cell(format!("✓ {}", lang.translate_with(Text::LaneAnswersAgain, &[&outage])))
         }
         _ => text_cell(format!("✓ {}", lang.translate(Text::LaneAnswers))),
@@ -493,7 +504,16 @@ mod tests {
             state_at(850),
             (expected.to_owned(), vec![COMMIT_ROW, COMMIT_ROW, ELECTION_ROW])
         );
-        assert!(state_at(1_200).0.starts_with("All answer again: Raft and Multi-Paxos after 209"));
+        assert!(state_at(1_200).0.starts_with("All answer again: Raft and Multi-Paxos after 199"));
+    }
+
+    #[test]
+    fn the_phases_of_a_failover_add_up_to_the_time_above_them() {
+        for lane in lanes_at("protocols-crash", 1_200).iter() {
+            let phases = failover_phases(lane, Lang::En);
+            let total = format_short_time(phases.iter().map(|it| it.length.as_secs_f64()).sum());
+            assert_eq!(availability_cell(lane, Lang::En).text, format!("✓ back after {total}"));
+        }
     }
 
     #[test]
