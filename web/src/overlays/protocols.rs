@@ -30,8 +30,6 @@ const STYLESHEET: &str = include_str!("protocols/style.css");
 pub fn protocols(scene: &Scene) -> Html {
     let lanes = &scene.frame.protocol_frames;
     let lang = scene.ui.lang;
-    let headline_text =
-        protocols::headline(lanes, lang).unwrap_or_else(|| headline::scenario_headline_text(scene));
 
     // On a phone the lanes have no room for their failovers.
     let names = protocols::protocol_names(lanes, lang);
@@ -48,7 +46,7 @@ pub fn protocols(scene: &Scene) -> Html {
         <section class="protocols" id="stage" data-testid="protocols" aria-label={scene.translate(Text::Protocols)} tabindex="0"
             data-lanes={lanes.len().to_string()} ~style={format!("--lanes:{}", lanes.len())}>
             <header>
-                <p data-testid="lead">{ headline_text }</p>
+                <p data-testid="lead">{ scene.extras.replay_headline(scene, headline_text(scene)) }</p>
                 <div class="lead-actions">{ headline::button(scene, primary_action(scene)) }{ headline::protocol_button(scene) }</div>
             </header>
             { replica_rings(scene) }
@@ -72,6 +70,21 @@ pub fn replica_rings(scene: &Scene) -> Html {
     let lanes = scene.frame.protocol_frames.iter().zip(names).enumerate();
     let cards = lanes.map(|(index, (lane, name))| lane::card(scene, index, lane, name));
     html! { <div class="protocol-lanes" id="yard"><Stylesheet text={STYLESHEET} />{ for cards }</div> }
+}
+
+fn headline_text(scene: &Scene) -> String {
+    match protocols::headline(&scene.frame.protocol_frames, scene.ui.lang) {
+        Some(comparison) => comparison,
+        // The sandbox's headline invites a crash of the leader, which is not possible yet.
+        None if scene.ui.is_sandbox && !have_all_lanes_leaders(scene) => {
+            scene.translate(Text::LanesElectFirst).to_owned()
+        }
+        None => headline::scenario_headline_text(scene),
+    }
+}
+
+fn have_all_lanes_leaders(scene: &Scene) -> bool {
+    scene.frame.protocol_frames.iter().all(|lane| lane.leader().is_some())
 }
 
 /// Returns the label and command of the main button, which usually acts on a crashed node
@@ -106,8 +119,7 @@ fn primary_action(scene: &Scene) -> (String, Option<Command>) {
         Some(node) => act(Text::HeadlineRestartNode, &node.name, Input::Restart),
         None => {
             let (label, command) = act(Text::CrashLeaderButton, LEADER, Input::Crash);
-            let all_have_leaders = frame.protocol_frames.iter().all(|lane| lane.leader().is_some());
-            (label, if all_have_leaders { command } else { None })
+            (label, if have_all_lanes_leaders(scene) { command } else { None })
         }
     }
 }

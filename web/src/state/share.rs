@@ -199,6 +199,7 @@ mod tests {
     use switchyard_view::race::LaneChoice;
     use switchyard_view::speed::Speed;
     use switchyard_view::wording::headline::cluster_headline;
+    use switchyard_view::wording::replay::replay_headline;
 
     fn fragment_of(player: &Player, ui: &Ui) -> String {
         link_of(player, ui).encode()
@@ -244,12 +245,23 @@ mod tests {
         let mut replay = loaded.player;
         replay.replay_inputs();
         assert!((Time(1_000_000)..Time(4_000_000)).contains(&replay.view().now));
-        assert_eq!(headline(&mut replay), None);
+        let replayed = |player: &mut Player| replay_headline(&player.frame(), Lang::En, "…".into());
+        assert_eq!(replayed(&mut replay), "Replay: n2 is about to crash.");
+
+        // The page slows down the sandbox's messages and elections, but not before the input.
+        replay.set_playback_options(true, true, false);
+        for _ in 0..20 {
+            replay.frame();
+            replay.advance(Duration::from_millis(100), || false);
+        }
+        assert!(replay.has_past_input());
+        assert_eq!(replayed(&mut replay), "Replay: …");
 
         while replay.is_playing() {
             replay.advance(Duration::from_millis(100), || false);
         }
         assert_eq!(replay.view(), player.view());
+        assert_eq!(replayed(&mut replay), "…");
         assert!(headline(&mut replay).unwrap().starts_with("n2 has crashed."));
         replay.apply_input(Input::Restart("n2".to_owned())).unwrap();
         assert!(headline(&mut replay).unwrap().starts_with("You restarted n2."));

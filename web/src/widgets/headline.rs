@@ -38,8 +38,9 @@ pub fn headline_row(scene: &Scene, text: Html, buttons: Html) -> Html {
 /// Renders the run's result if that is due, and otherwise `message`.
 fn sentence(scene: &Scene, message: String) -> Html {
     let Some([message, detail]) = scene.extras.result_sentences(scene) else {
-        return html! { <p data-testid="lead">{ message }</p> };
+        return html! { <p data-testid="lead">{ scene.extras.replay_headline(scene, message) }</p> };
     };
+    let message = scene.extras.replay_headline(scene, message);
     html! { <p data-testid="lead" class="compared">{ message }<small data-testid="lead-more">{ detail }</small></p> }
 }
 

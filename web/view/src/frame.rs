@@ -74,6 +74,15 @@ impl StageSide {
     }
 }
 
+/// A part of the replay with which a shared link opens.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum ReplayPhase {
+    /// The moments before the first input.
+    LeadIn,
+    /// The time from the first input to the moment that was shared.
+    Inputs,
+}
+
 /// The contents of a [`Frame`].
 pub struct FrameData {
     /// The stage that the frame belongs to.
@@ -97,6 +106,8 @@ pub struct FrameData {
     pub(crate) unfinished_cache: OnceCell<Vec<TaskDetail>>,
     /// Whether [`Frame::last_input`] came with a link, so that the viewer may not be its author.
     pub(crate) is_last_input_linked: bool,
+    /// The part of a shared link's replay that the frame belongs to.
+    pub replay: Option<ReplayPhase>,
     /// Whether playback is running.
     pub playing: bool,
     /// The effective playback speed.

@@ -22,6 +22,7 @@ mod history;
 mod lanes;
 mod protocols;
 mod seeking;
+mod replay;
 mod recording;
 mod system;
 mod turns;
@@ -117,6 +118,8 @@ pub struct Player {
     link_fingerprints: Option<seeking::LinkFingerprints>,
     /// The inputs that came with the link that opened the run.
     linked_inputs: Vec<Step>,
+    /// The replay of those inputs, if the link has asked for one.
+    replay: Option<replay::Replay>,
     /// A copy of this run that is simulated ahead to its end.
     lookahead: Option<Lookahead>,
     /// The player of a run that differs in one setting, for comparison.
@@ -185,6 +188,7 @@ impl Player {
             seek_target: None,
             link_fingerprints: None,
             linked_inputs: Vec::new(),
+            replay: None,
             lookahead: None,
             baseline: None,
             is_ghost_enabled: false,

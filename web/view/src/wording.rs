@@ -17,6 +17,7 @@ mod verdict;
 pub mod card;
 pub mod sandbox;
 pub mod headline;
+pub mod replay;
 pub mod cluster;
 pub mod caption;
 pub mod past;

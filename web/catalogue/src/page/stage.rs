@@ -73,7 +73,24 @@ texts! {
     MoreDetail: "Look closer", "查看细节";
     LessDetail: "Less detail", "收起细节";
     Menu: "Menu", "菜单";
+    MenuCompare: "Compare", "比较";
+    MenuTeach: "Teach", "教学";
+    MenuSettings: "Settings", "设置";
+    MenuAllCommands: "All commands", "全部命令";
+    StartWithDetails: "Begin with the details", "默认展开细节";
     SlowDownForElections: "Slow down for elections", "选举时放慢";
+
+    // The replay of a shared link.
+    ReplayOf: "Replay: {0}", "回放：{0}";
+    ReplayCrash: "{0} is about to crash.", "{0} 即将宕机。";
+    ReplayRestart: "{0} is about to restart.", "{0} 即将重启。";
+    ReplayPause: "{0} is about to be paused.", "{0} 即将暂停。";
+    ReplayTimeout: "{0} is about to time out.", "{0} 即将超时。";
+    ReplaySpeed: "{0} is about to change its speed.", "{0} 的速度即将改变。";
+    ReplayCut: "the network is about to be cut.", "网络即将被切断。";
+    ReplayWork: "new work is about to arrive.", "新任务即将到达。";
+    ReplayPolicy: "a policy is about to change.", "策略即将更换。";
+    ReplayOther: "somebody is about to change this run.", "有人即将改动这次运行。";
 
     // The current status.
     ControlStatusLeads: "{0} leads in term {1}.", "{0} 是任期 {1} 的领导者。";

@@ -8,8 +8,10 @@ use crate::state::{Extras, Scene};
 use crate::widgets::next_suggestion::next_suggestion_button;
 use crate::widgets::{headline, knob};
 use switchyard_diagram::svg::SvgBuilder;
+use switchyard_view::frame::ReplayPhase;
 use switchyard_view::pictures::{Canvas, Comparison, Picture, draw_raced};
 use switchyard_view::wording::caption::StageCaption;
+use switchyard_view::wording::replay::replay_headline;
 use yew::{Callback, Html, MouseEvent, html};
 
 impl Extras for super::Playground {
@@ -35,7 +37,7 @@ impl Extras for super::Playground {
     fn headline(&self, scene: &Scene) -> Option<Html> {
         // `control` lists the control nodes, and `broken` is the first safety violation.
         let view = &scene.frame.view;
-        if view.broken.is_some() {
+        if view.broken.is_some() || scene.frame.replay == Some(ReplayPhase::LeadIn) {
             None
         } else if scene.ui.shows_system(&scene.frame) {
             Some(system::headline_bar(scene))
@@ -59,6 +61,10 @@ impl Extras for super::Playground {
 
     fn next_suggestion(&self, scene: &Scene) -> Html {
         html! { if scene.frame.at_end() { { next_suggestion_button(scene) } } }
+    }
+
+    fn replay_headline(&self, scene: &Scene, plain: String) -> String {
+        replay_headline(&scene.frame, scene.ui.lang, plain)
     }
 
     fn story_trial(&self, scene: &Scene, key: &str) -> Option<Callback<MouseEvent>> {

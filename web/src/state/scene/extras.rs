@@ -49,6 +49,11 @@ pub trait Extras {
         Html::default()
     }
 
+    /// Returns the headline `plain` as it reads during the replay of a shared link.
+    fn replay_headline(&self, _: &Scene, plain: String) -> String {
+        plain
+    }
+
     /// Returns the effect of the button with which the built-in story `key` ends.
     fn story_trial(&self, _: &Scene, _key: &str) -> Option<Callback<MouseEvent>> {
         None

@@ -20,6 +20,10 @@ impl Player {
             return;
         }
 
+        if self.lead_in_end().is_some() {
+            self.pace = None;
+        }
+
         let elapsed =
             self.tempo.to_simulated(elapsed.min(FRAME_TIME_MAX), &mut TimeRemainder::default());
         let (speed, limit) = self.current_speed_and_end();

@@ -89,6 +89,10 @@ impl Player {
     /// Returns the current playback speed and the latest time until which it applies. Fast-forward
     /// is off once the user has applied an input or chosen a speed.
     pub(super) fn current_speed_and_end(&self) -> (Speed, Time) {
+        if let Some(end) = self.lead_in_end() {
+            return (self.speed, end);
+        }
+
         let slowed = self.slow_motion.effective_speed(self.speed);
         let session = self.session.borrow();
         let may_fast_forward = self.playing

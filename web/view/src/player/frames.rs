@@ -88,6 +88,7 @@ impl Player {
             unfinished_cache: OnceCell::new(),
             is_last_input_linked: last_step(&session, view.now)
                 .is_some_and(|step| self.linked_inputs.contains(step)),
+            replay: self.replay_phase(),
             playing: self.playing,
             speed: self.current_speed_and_end().0,
             chosen_speed: self.speed,

@@ -3,7 +3,7 @@
 
 use super::{BATCH_STEPS, Player, STOP_CONDITION_BYTES_MAX, STOP_CONDITIONS_MAX, sandbox};
 use crate::speed::TimeRemainder;
-use switchyard_api::clock::Time;
+use switchyard_api::clock::{Duration, Time};
 use switchyard_api::ids::Seq;
 use switchyard_api::predicate::{EventCategory, ParseError, Predicate};
 use switchyard_api::session::{ActionRejected, AdvanceOutcome, BranchId, UserAction, Watch};
@@ -18,6 +18,7 @@ impl Player {
         self.cannot_keep_up = false;
         self.stopped_at_violation = false;
         self.turn = None;
+        self.replay = None;
         self.reading_pause = Duration::ZERO;
         self.slow_motion.reset();
 

@@ -12,8 +12,6 @@ use switchyard_api::session::{IntermediateHash, ReplayDivergence};
 pub(super) const SEEK_BATCH: u64 = 50_000;
 /// The number of steps that a link without a script takes immediately.
 const OPENING_BATCH: u64 = 5_000_000;
-/// The seconds of playback that a replay shows before its first input.
-const REPLAY_LEAD_SECONDS: u64 = 2;
 
 /// The fingerprints (hashes of the run) stored in a share link, and the engine version that
 /// computed them.
@@ -49,31 +47,6 @@ impl Player {
         }
         let linked_inputs = player.session.borrow().inputs().to_vec();
         Ok(Self { link_fingerprints, linked_inputs, ..player })
-    }
-
-    /// Returns whether an input has been applied before the current time or at it.
-    pub fn has_past_input(&self) -> bool {
-        let session = self.session.borrow();
-        session.inputs().first().is_some_and(|step| step.at <= session.now())
-    }
-
-    /// Plays the inputs so far again, from just before the first one. Playback pauses at the
-    /// current time, unless the last input has had no time to show its effect by then.
-    pub fn replay_inputs(&mut self) {
-        if !self.has_past_input() || self.seek_target.is_some() {
-            return;
-        }
-
-        let (first, last, end) = {
-            let session = self.session.borrow();
-            let end = session.now();
-            let last = session.inputs().iter().rfind(|step| step.at <= end);
-            (session.inputs()[0].at, last.map_or(end, |step| step.at), end)
-        };
-        let lead = Duration(self.speed.simulated_micros(REPLAY_LEAD_SECONDS));
-        self.seek(Time(first.0.saturating_sub(lead.0)));
-        self.set_playing(true);
-        self.target_cue = (end.since(last) >= lead).then_some(end);
     }
 
     /// Returns where the run differs from the shared one, and the engine version that shared it.

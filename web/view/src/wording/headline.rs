@@ -243,7 +243,7 @@ fn describe_fault(lang: Lang, step: &Step) -> String {
 }
 
 /// Returns the words for the target of an input, which may select a node by its role.
-fn target_name(lang: Lang, target: &str) -> &str {
+pub(super) fn target_name(lang: Lang, target: &str) -> &str {
     match target {
         LEADER => lang.translate(Text::TargetLeader),
         FOLLOWER => lang.translate(Text::TargetFollower),
