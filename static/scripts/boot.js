@@ -18,7 +18,7 @@
       if (high) page.style.setProperty("--panels", `${high}px`);
       for (const part of ["side", "panels"]) page.querySelector(".parts").appendChild(document.createElement("section")).className = part;
     };
-    const closer = localStorage.getItem("switchyard.closer") === "yes" && !root.hasAttribute("data-embed");
+    const closer = localStorage.getItem("switchyard.details") === "yes" && !root.hasAttribute("data-embed");
     if (closer) new MutationObserver(divide).observe(root, { childList: true, subtree: true });
   } catch (_) {
     // A page without storage has the system's theme and speaks English.

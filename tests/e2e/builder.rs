@@ -80,7 +80,7 @@ async fn the_shop_is_flushed_cured_shared_and_embedded() -> Result<()> {
         page.wait_for_js("the playhead to stay after the flush", has_kept_time).await?;
         ensure!(!page.snapshot().await?.playing);
 
-        page.click("share").await?;
+        page.click("copy-link").await?;
         let second_page = page.open_another_browser().await?;
         second_page.client.goto(page.client.current_url().await?.as_str()).await?;
         second_page.expect_text("system-diagram", &["5 replicas"]).await?;
@@ -171,7 +171,8 @@ async fn builder_sizes_a_tier_with_a_slow_server_and_shares_the_answer_by_link()
     with_page("builder_servers", async |page| {
         page.open_and_pause().await?;
         let add_server = "nodes.0.count-more";
-        page.click_all(&["new", "template-server", add_server, add_server, "build-slow"]).await?;
+        page.client.find(fantoccini::Locator::LinkText("Build")).await?.click().await?;
+        page.click_all(&["template-server", add_server, add_server, "build-slow"]).await?;
         click_card(page, "clients").await?;
         fill_and_submit(page, "workload.0.arrivals.poisson.rate", "10").await?;
         page.expect_text("system-diagram", &["3 replicas", "1 slow"]).await?;
@@ -184,7 +185,7 @@ async fn builder_sizes_a_tier_with_a_slow_server_and_shares_the_answer_by_link()
             .expect_text("build-answer", &["The fewest", "5 of 5 seeds", "confidence interval"])
             .await?;
         expect_accessible(page, "the search").await?;
-        page.click("share").await?;
+        page.click("copy-link").await?;
         let second_page = page.open_another_browser().await?;
         second_page.client.goto(page.client.current_url().await?.as_str()).await?;
         wait_for_search(&second_page).await?;

@@ -50,8 +50,7 @@ async fn expect_answer(page: &Page, expected: &str) -> Result<()> {
 #[tokio::test]
 async fn the_example_answers_its_four_questions() -> Result<()> {
     with_page("the_example_answers_its_four_questions", async |page| {
-        page.open_default().await?;
-        page.click("menu").await?;
+        page.open("#build").await?;
         page.click("open-cluster").await?;
         expect_answer(page, "the next replica has to go to zone c").await?;
         page.expect_text("cluster-remedies", &["Ask for 1.6 cpu instead of 2 cpu", "Uncordon c4"]).await?;
@@ -64,7 +63,7 @@ async fn the_example_answers_its_four_questions() -> Result<()> {
         page.set_viewport(320, 640).await?;
         page.click("theme").await?;
         page.click("theme").await?;
-        page.click("language").await?;
+        page.click("menu-language").await?;
         page.select_option("cluster-nodes", "a1").await?;
         expect_answer(page, "3 个 Pod 迁移。").await?;
         page.click("cluster-fits").await?;

@@ -5,6 +5,7 @@
 use crate::harness::with_page;
 use crate::resilience::expect_accessible;
 use anyhow::{Result, ensure};
+use fantoccini::key::Key;
 use switchyard::clock::Time;
 
 #[tokio::test]
@@ -16,7 +17,7 @@ async fn a_turned_knob_is_compared_with_the_scenario_and_survives_a_reload() -> 
         page.expect_text("marks", &["w1 stalls", "result"]).await?;
         page.client.find(fantoccini::Locator::Css(".mark.coming b")).await?.click().await?;
         page.expect_text("time", &["0:05.000"]).await?;
-        page.click("end").await?;
+        page.press(&[Key::End]).await?;
         page.expect_text("next", &["Retry budget"]).await?;
         page.click("next").await?;
         page.expect_text("next", &["Breaker"]).await?;
@@ -45,7 +46,7 @@ async fn a_headline_that_claims_a_difference_opens_with_both_runs() -> Result<()
         page.expect_text("picture", &["With backup copies", "Without backup copies"]).await?;
         page.expect_text("baseline", &["map: 0 of 64 done"]).await?;
         page.wait_for_js("a passive baseline", "!one('.baseline [data-touch]')").await?;
-        page.click("end").await?;
+        page.press(&[Key::End]).await?;
         page.expect_text("lead", &["the job ends after 206"]).await?;
         page.click("next").await?;
         page.expect_text("lead", &["Without copies, the job takes 362"]).await?;

@@ -130,7 +130,7 @@ async fn a_workload_from_a_file_runs_as_it_does_natively() -> Result<()> {
         let end = page.snapshot().await?;
         ensure!(end.task_count("completed")? as usize == JOBS && !end.playing, "{end:?}");
         page.press(&[Key::Escape]).await?;
-        page.click("share").await?;
+        page.click("copy-link").await?;
         let link = page.current_link().await?;
         ensure!(link.scenario == scenario, "the page read another scenario");
         let hash = native.fingerprint().value();
@@ -192,7 +192,7 @@ async fn user_maps_unrecognised_csv_headings_to_columns() -> Result<()> {
         page.expect_text("narration", &["2 of 2 tasks done"]).await?;
 
         page.press(&[Key::Escape]).await?;
-        page.click("share").await?;
+        page.click("copy-link").await?;
         let tasks = page.current_link().await?.scenario.workload.swap_remove(0).tasks;
         let times: Vec<_> =
             tasks.iter().map(|task| format!("{} {}", task.arrival, task.work)).collect();

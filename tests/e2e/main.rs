@@ -58,6 +58,7 @@ mod puzzles;
 mod own_raft;
 mod widths;
 mod tooltips;
+mod menu;
 mod module; // The simulator as an ES module.
 mod files;
 mod containers;

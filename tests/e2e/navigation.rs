@@ -182,9 +182,11 @@ async fn every_page_has_the_same_header_also_on_a_phone() -> Result<()> {
         for path in sample_evenly(3, PAGES) {
             page.load(path).await?;
             page.click("menu").await?;
-            let links = "return [...document.querySelectorAll('.site-map a')]
+            // The playground's menu has only the first link of each row.
+            let links = "return [...document.querySelectorAll('.site-map a, .menu-places div > a')]
                 .filter(one => one.getBoundingClientRect().right <= innerWidth).map(one => one.innerText).join(', ')";
             let expected = "Play, Scenarios, Playground, Laboratory, Build, System builder, Learn, Lessons, Homework, For teachers, Docs, Manual, Reference";
+            let expected = if path.starts_with("play/") { "Play, Build, Learn, Docs" } else { expected };
             wait_for_result(page, links, expected).await?;
             page.press(&[Key::Escape]).await?;
             search_and_expect_first(page, "raft", "play/#raft-sandbox").await?;

@@ -429,7 +429,7 @@ async fn a_link_with_a_script_opens_without_a_network_once_a_script_has_run() ->
     with_page_at("offline_script", host.address(), async |page| {
         page.open("#write").await?;
         page.expect_text("rival-0-0", &["10.3 s"]).await?;
-        page.click("share").await?;
+        page.click("copy-link").await?;
         let link = page.client.current_url().await?;
         let is_cached =
             "const { name } = performance.getEntriesByType('resource').find((it) => it.name.endsWith('_script.wasm'));

@@ -44,6 +44,13 @@ async fn search_palette(page: &Page, query: &str) -> Result<Vec<Entry>> {
     page.wait_for(query, found).await
 }
 
+/// Runs the palette's best match for `query`.
+pub async fn run_command(page: &Page, query: &str) -> Result<()> {
+    search_palette(page, query).await?;
+    page.press(&[Key::Enter]).await?;
+    wait_until_closed(page).await
+}
+
 async fn wait_until_closed(page: &Page) -> Result<()> {
     page.wait_for("no palette", async || Ok(page.text("palette").await?.is_none().then_some(())))
         .await

@@ -124,7 +124,7 @@ async fn the_result_is_one_click_away_and_the_run_can_be_replayed() -> Result<()
     with_page("result_and_replay", async |page| {
         page.simulate_first_visit().await?;
         page.open("#metastable").await?;
-        page.click("end").await?;
+        page.press(&[Key::End]).await?;
         page.expect_text("time", &["0:40.000"]).await?;
         let label = async || page.attribute("[data-testid=play]", "aria-label").await;
         page.wait_for("Replay", async || Ok(label().await?.filter(|label| label == "Replay")))

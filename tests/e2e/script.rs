@@ -66,7 +66,7 @@ async fn shortest_job_first_is_typed_lowers_the_mean_wait_and_opens_from_its_lin
             "no way out"
         );
 
-        page.click("share").await?;
+        page.click("copy-link").await?;
         let second_page = page.open_another_browser().await?;
         second_page.client.goto(page.client.current_url().await?.as_str()).await?;
         second_page.expect_text("rivals-verdict", &["same results", "Shortest job first"]).await?;

@@ -35,7 +35,7 @@ async fn a_copied_link_opens_the_same_state_for_somebody_else() -> Result<()> {
         ensure!(other.text("banner").await?.is_none(), "{:?}", other.text("banner").await?);
         ensure!(displayed_fingerprint(&other).await? == fingerprint, "the fingerprints differ");
         // Sharing again from the second page produces the same link.
-        other.click("share").await?;
+        other.click("copy-link").await?;
         ensure!(other.current_link().await? == original_link);
         ensure!(other.console_problems().await?.is_empty());
         Ok(())
@@ -53,7 +53,7 @@ pub async fn displayed_fingerprint(page: &Page) -> Result<String> {
 pub async fn copy_share_link(page: &Page) -> Result<String> {
     let permissions = json!({ "permissions": ["clipboardReadWrite", "clipboardSanitizedWrite"] });
     page.devtools_command("Browser.grantPermissions", permissions).await?;
-    page.click("share").await?;
+    page.click("copy-link").await?;
     page.expect_text("note", &["Link copied"]).await?;
     let read = "const done = arguments[0]; navigator.clipboard.readText().then(done, (error) => done(String(error)))";
     let text = page.client.execute_async(read, Vec::new()).await?;

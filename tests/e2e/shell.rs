@@ -36,8 +36,8 @@ async fn the_opening_is_the_sandbox_with_at_most_twenty_controls() -> Result<()>
         }
         page.set_viewport(1366, 650).await?;
         page.click("closer").await?;
-        let shows_log = "one('[data-testid=tab-log]')?.ariaSelected === 'true' && one('.pair').checkVisibility()";
-        page.wait_for_js("the log", shows_log).await
+        let shows_messages = "one('[data-testid=tab-lanes]')?.ariaSelected === 'true' && one('.pair').checkVisibility()";
+        page.wait_for_js("the messages", shows_messages).await
     })
     .await
 }

@@ -454,10 +454,10 @@ async fn reveal_code(page: &Page) -> Result<Observation> {
 /// Opens the menu, which only the playground has, and returns what is shown after it is closed.
 async fn open_and_close_menu(page: &Page) -> Result<Observation> {
     page.click("menu").await?;
-    page.find("menu-story").await?;
+    page.find("open-palette").await?;
     expect_program(page, PLAYGROUND).await?;
     page.wait_for_js("the notice to go", "!one('.program-notice')").await?;
     page.press(&[Key::Escape]).await?;
-    page.wait_for_js("the menu to close", "!one('[data-testid=menu-story]')").await?;
+    page.wait_for_js("the menu to close", "!one('[data-testid=open-palette]')").await?;
     observe(page).await
 }

@@ -185,7 +185,7 @@ async fn the_opening_story_is_shared_and_leads_to_level_1_and_back() -> Result<(
         page.expect_text("exercise", &["Level 1 of 10"]).await?;
         ensure!(page.client.current_url().await?.fragment() == Some("game=1"));
 
-        page.click_all(&["menu", "menu-story"]).await?;
+        crate::palette::run_command(page, "step by step").await?;
         expect_sentence(page, "These five computers").await?;
         page.client.back().await?;
         page.expect_text("exercise", &["Level 1 of 10"]).await.map(drop)

@@ -82,10 +82,7 @@ async fn check_page_starts(page: &Page) -> Result<()> {
 
 /// Checks that each link starts an application, or names the command that builds its page.
 async fn check_header_links(page: &Page) -> Result<()> {
-    page.click("menu").await?;
-    page.wait_for_js("the map of the site", "one('.site-map')").await?;
-    let script =
-        "return [...document.querySelectorAll('.places [href], .site-map a')].map(it => it.href)";
+    let script = "return [...document.querySelectorAll('.places [href]')].map(it => it.href)";
     for link in page.evaluate::<BTreeSet<String>>(script, Vec::new()).await? {
         let path = link.trim_start_matches(&page.address);
         page.load(path).await?;

@@ -118,7 +118,7 @@ impl Page {
         }
         // Most tests need the detailed view of the whole cluster and rely on timing, so they start
         // with a returning visitor's settings.
-        page.add_init_script("for (const [key, is] of [['closer', 'yes'], ['cluster', 'yes'], ['eased', 'no']]) localStorage[`switchyard.${key}`] ??= is")
+        page.add_init_script("for (const [key, is] of [['details', 'yes'], ['cluster', 'yes'], ['eased', 'no']]) localStorage[`switchyard.${key}`] ??= is")
             .await?;
         Ok(page)
     }
@@ -126,7 +126,7 @@ impl Page {
     /// Clears the preset view settings, so that pages open as on a first visit.
     pub async fn simulate_first_visit(&self) -> Result<()> {
         self.add_init_script(
-            "for (const key of ['closer', 'cluster', 'eased']) localStorage.removeItem(`switchyard.${key}`)",
+            "for (const key of ['details', 'cluster', 'eased']) localStorage.removeItem(`switchyard.${key}`)",
         )
         .await
     }

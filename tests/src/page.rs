@@ -46,24 +46,27 @@ pub struct WorkerCard {
     pub waiting: Vec<String>,
 }
 
-/// The test ids of the controls inside the menu.
-const IN_MENU: [&str; 16] = [
-    "start",
-    "end",
-    "open-stops",
-    "new",
-    "jobs",
-    "open-race",
-    "edit",
-    "saved",
-    "export",
-    "embed",
-    "undo",
-    "redo",
-    "open-palette",
-    "help",
-    "language",
-    "theme",
+/// The test ids of the buttons that open a menu, each with those of its controls. Only the menu of
+/// a figure has the first three.
+const MENUS: [(&str, &[&str]); 2] = [
+    (
+        "menu",
+        &[
+            "start",
+            "end",
+            "open-stops",
+            "open-race",
+            "edit",
+            "saved",
+            "undo",
+            "redo",
+            "open-palette",
+            "help",
+            "theme",
+            "menu-language",
+        ],
+    ),
+    ("share", &["copy-link", "export", "embed"]),
 ];
 
 const SNAPSHOT_SCRIPT: &str = r#"
@@ -273,18 +276,20 @@ impl Page {
     /// Clicks the centre of the element with the test id `id`, opening the menu first if necessary.
     /// Retries if a redraw makes the click fail.
     pub async fn click(&self, id: &str) -> Result<()> {
-        if IN_MENU.contains(&id) && self.text(id).await?.is_none() {
+        if let Some((menu, _)) = MENUS.iter().find(|(_, controls)| controls.contains(&id))
+            && self.text(id).await?.is_none()
+        {
             self.wait_for("the menu to open", async || {
-                Ok(self.find("menu").await?.click().await.ok())
+                Ok(self.find(menu).await?.click().await.ok())
             })
             .await?;
         }
-        // Some of a node's action buttons (verbs) are in a collapsed section.
-        let is_folded = "return !!document.querySelector(`.node-verbs details:not([open]) [data-testid='${arguments[0]}']`)";
+        // Some of a node's action buttons (verbs), and most entries of the menu, are folded away.
+        let find_fold = "return document.querySelector(`:is(.node-verbs, .menu) details:not([open]):has([data-testid='${arguments[0]}']) > summary`)?.dataset.testid ?? null";
         let click = async || {
-            if self.evaluate::<bool>(is_folded, vec![json!(id)]).await? {
+            if let Some(fold) = self.evaluate::<Option<String>>(find_fold, vec![json!(id)]).await? {
                 // A click that fails is tried again.
-                let _ = self.find("more-verbs").await?.click().await;
+                let _ = self.find(&fold).await?.click().await;
             }
             let mut target = self.find(id).await?;
             // The centre of a worker may be one of its tasks, so its name takes the click.

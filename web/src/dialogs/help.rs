@@ -1,7 +1,9 @@
-//! The help dialog: an introduction to the page, and every action with its keyboard shortcuts.
+//! The help dialog: the scenario's lesson and reference page, an introduction to the playground, and
+//! every action with its keyboard shortcuts.
 
 use crate::state::Scene;
 use crate::widgets::dialog::Modal;
+use crate::widgets::headline::related_links;
 use switchyard_view::actions::{ACTIONS, ActionGroup, shortcut_label};
 use switchyard_view::text::Text;
 use yew::{Html, html};
@@ -27,6 +29,7 @@ pub fn help_dialog(scene: &Scene) -> Html {
 
     html! {
         <Modal scene={scene.clone()} title={Text::HelpTitle} name="help-sheet">
+            { related_links(scene) }
             <p>{ scene.translate(Text::HelpIntro) }</p>
             <p>{ scene.translate(Text::HelpKeys) }</p>
             <p><a href="../learn/">{ scene.translate(Text::Lessons) }</a>{ ": " }{ scene.translate(Text::LessonsHint) }</p>

@@ -1,9 +1,11 @@
-//! The menu: the site's places, the page's actions with their shortcuts, and the display settings.
+//! The menus: that of the playground, that of an embedded figure, and the ways to share a run.
+//!
+//! The playground's menu has eight entries, and leaves all other actions to the palette. Above them
+//! it repeats the controls for which a small screen has no room elsewhere.
 
 use crate::state::action::ActionContext;
 use crate::state::{Command, Dialog, Layout, Scene};
 use crate::widgets::dialog::Modal;
-use crate::widgets::headline::related_links;
 use crate::widgets::icons::icon;
 use crate::widgets::speed::speed_slider;
 use switchyard_browser::header_html;
@@ -12,29 +14,15 @@ use switchyard_view::actions::{self, shortcut_label};
 use switchyard_view::text::Text;
 use yew::{Callback, Html, html};
 
-/// The menu's entries in groups. Each entry is a key in the table of actions and a test ID.
-const GROUPS: [&[(&str, &str)]; 5] = [
-    &[("story", "menu-story"), ("record", "record")],
-    &[
-        ("new", "new"),
-        ("build", "open-builder"),
-        ("jobs", "jobs"),
-        ("write", "write"),
-        ("own-raft", "menu-own-raft"),
-        ("cluster", "open-cluster"),
-        ("race", "open-race"),
-        ("protocols", "open-protocols"),
-        ("edit", "edit"),
-        ("open", "browse"),
-        ("saved", "saved"),
-    ],
-    &[("present", "present"), ("export", "export"), ("embed", "embed"), ("make", "make")],
-    PLAYBACK_GROUP,
-    &[("palette", "open-palette"), ("help", "help"), ("language", "language")],
-];
+/// A key in the table of actions, and the test ID of its button.
+type Entry = (&'static str, &'static str);
 
-/// The entries that move through the run and its branches.
-const PLAYBACK_GROUP: &[(&str, &str)] = &[
+const COMPARE: &[Entry] = &[("race", "open-race"), ("protocols", "open-protocols")];
+const EDIT: &[Entry] = &[("edit", "edit"), ("build", "open-builder"), ("write", "write")];
+const OPEN: &[Entry] = &[("open", "browse"), ("saved", "saved")];
+const TEACH: &[Entry] = &[("present", "present"), ("record", "record"), ("make", "make")];
+const SHARE: &[Entry] = &[("share", "copy-link"), ("export", "export"), ("embed", "embed")];
+const PLAYBACK: &[Entry] = &[
     ("start", "start"),
     ("end", "end"),
     ("undo", "undo"),
@@ -48,51 +36,72 @@ pub fn menu_dialog(scene: &Scene) -> Html {
     if scene.ui.embed.is_some() {
         return playback_menu_dialog(scene);
     }
-    dialog(scene, playground_menu(scene))
+
+    sheet(
+        scene,
+        Text::Menu,
+        html! {
+            <>
+                <div class="menu-places">
+                    { header_html(header::playground_navigation("../", scene.ui.lang, scene.ui.place())) }
+                    { language_button(scene, "menu-language") }
+                </div>
+                { stage_row(scene) }
+                <div class="menu">
+                    <div class="menu-history">{ entries(scene, &[("undo", "undo"), ("redo", "redo")]) }</div>
+                    { group(scene, "race", Text::MenuCompare, entries(scene, COMPARE)) }
+                    { group(scene, "edit", Text::Edit, entries(scene, EDIT)) }
+                    { group(scene, "open", Text::Open, entries(scene, OPEN)) }
+                    { group(scene, "present", Text::MenuTeach, entries(scene, TEACH)) }
+                    { group(scene, "settings", Text::MenuSettings, settings(scene)) }
+                    { entry(scene, ("palette", "open-palette"), Some(Text::MenuAllCommands)) }
+                    { entry(scene, ("help", "help"), Some(Text::Help)) }
+                </div>
+            </>
+        },
+    )
 }
 
 /// Renders a menu that has only the playback controls.
 pub fn playback_menu_dialog(scene: &Scene) -> Html {
-    dialog(
-        scene,
-        html! { <>{ speed_slider(scene, "menu-speed") }{ group(scene, PLAYBACK_GROUP) }</> },
-    )
+    let contents = html! {
+        <>{ speed_slider(scene, "menu-speed") }<div class="menu">{ entries(scene, PLAYBACK) }</div></>
+    };
+    sheet(scene, Text::Menu, contents)
 }
 
-fn dialog(scene: &Scene, contents: Html) -> Html {
-    html! { <Modal scene={scene.clone()} title={Text::Menu} name="menu-sheet">{ contents }</Modal> }
+/// Renders the ways to share the run.
+pub fn share_dialog(scene: &Scene) -> Html {
+    sheet(scene, Text::Share, html! { <div class="menu">{ entries(scene, SHARE) }</div> })
 }
 
-fn playground_menu(scene: &Scene) -> Html {
-    let ui = &scene.ui;
-    let theme = scene.translate_with(Text::Theme, &[scene.translate(ui.theme.label())]);
-    // Each of these is the current layout with one display setting toggled.
-    let auto_slowdown = Layout { auto_slowdown: !ui.layout.auto_slowdown, ..ui.layout };
-    let cluster_first =
-        Layout { prefers_cluster_view: !ui.layout.prefers_cluster_view, ..ui.layout };
-    let shows_details = ui.shows_details();
-    let details_label = if shows_details { Text::LessDetail } else { Text::MoreDetail };
-
+/// Renders the button that opens the menu.
+pub fn menu_button(scene: &Scene) -> Html {
     html! {
-        <div class="menu-columns">
-            // A phone has these controls only here, so they come first.
-            <ul class="menu">
-                if !ui.mode.hides_run && ui.mode.turns.is_none() { <li>{ speed_slider(scene, "menu-speed") }</li> }
-                <li><button class="plain" data-testid="menu-closer" onclick={close_and_send(scene, Command::ShowDetails(!shows_details))}>
-                    { icon(if shows_details { "down" } else { "up" }) }<span>{ scene.translate(details_label) }</span></button></li>
-                { entry(scene, "share", "menu-share") }
-            </ul>
-            <div class="menu-places">{ header_html(header::site_map("../", ui.lang)) }{ related_links(scene) }</div>
-            { for GROUPS.iter().map(|entries| group(scene, entries)) }
-            <ul class="menu">
-                <li><button class="plain" data-testid="theme" onclick={close_and_send(scene, Command::SetTheme(ui.theme.next()))}>
-                    { icon("theme") }<span>{ theme }</span></button></li>
-                <li><button class="plain" data-testid="ease" aria-pressed={ui.layout.auto_slowdown.to_string()} onclick={close_and_send(scene, Command::SetLayout(auto_slowdown))}>
-                    { icon("slower") }<span>{ scene.translate(Text::SlowDownForElections) }</span>{ if ui.layout.auto_slowdown { "✓" } else { "" } }</button></li>
-                <li><button class="plain" data-testid="cluster-first" aria-pressed={ui.layout.prefers_cluster_view.to_string()} onclick={close_and_send(scene, Command::SetLayout(cluster_first))}>
-                    { icon("protocols") }<span>{ scene.translate(Text::StartWithWholeCluster) }</span>{ if ui.layout.prefers_cluster_view { "✓" } else { "" } }</button></li>
-            </ul>
-        </div>
+        <button class="plain menu-open" data-testid="menu" aria-haspopup="dialog" aria-label={scene.translate(Text::Menu)}
+            onclick={scene.command_callback(Command::ToggleDialog(Dialog::Menu))}>
+            { icon("menu") }<span class="word">{ scene.translate(Text::Menu) }</span>
+        </button>
+    }
+}
+
+/// Renders the button that offers the ways to share. A mode that hides the run has only its link.
+pub fn share_button(scene: &Scene, test_id: &'static str) -> Html {
+    let command =
+        if scene.ui.mode.hides_run { Command::Share } else { Command::ToggleDialog(Dialog::Share) };
+    html! {
+        <button class="plain" data-testid={test_id} aria-haspopup={(!scene.ui.mode.hides_run).then_some("dialog")} onclick={close_and_send(scene, command)}>
+            { icon("share") }<span>{ scene.translate(Text::Share) }</span>
+        </button>
+    }
+}
+
+/// Renders the button that switches to the other language.
+pub fn language_button(scene: &Scene, test_id: &'static str) -> Html {
+    html! {
+        <button class="plain" data-testid={test_id} lang={scene.ui.lang.other().tag()} onclick={close_and_send(scene, Command::SwitchLanguage)}>
+            { scene.translate(Text::OtherLanguage) }
+        </button>
     }
 }
 
@@ -106,35 +115,89 @@ pub(super) fn close_and_send(scene: &Scene, command: Command) -> Callback<yew::M
     })
 }
 
-fn group(scene: &Scene, entries: &[(&'static str, &'static str)]) -> Html {
-    html! { <ul class="menu">{ for entries.iter().map(|(key, test_id)| entry(scene, key, test_id)) }</ul> }
+fn sheet(scene: &Scene, title: Text, contents: Html) -> Html {
+    // With its key, a sheet that follows another is opened anew, and takes the focus.
+    html! { <Modal key={scene.translate(title)} scene={scene.clone()} {title} name="menu-sheet">{ contents }</Modal> }
 }
 
-fn entry(scene: &Scene, key: &'static str, test_id: &'static str) -> Html {
+/// Renders Share and the controls of the stage. A story has no playback bar, so its speed is here
+/// on every screen.
+fn stage_row(scene: &Scene) -> Html {
+    let ui = &scene.ui;
+    let has_stage = !ui.mode.hides_run && ui.mode.turns.is_none();
+    let is_story = ui.mode.story.is_some();
+    let shows_details = ui.shows_details();
+    let (details_icon, details_label) =
+        if shows_details { ("down", Text::LessDetail) } else { ("up", Text::MoreDetail) };
+
+    html! {
+        <div class="menu-stage">
+            { share_button(scene, "menu-share") }
+            if has_stage && !is_story {
+                <button class="plain" data-testid="menu-closer" onclick={close_and_send(scene, Command::ShowDetails(!shows_details))}>
+                    { icon(details_icon) }<span>{ scene.translate(details_label) }</span>
+                </button>
+                if ui.story_key(&scene.frame).is_some() { { entry(scene, ("story", "menu-story"), None) } }
+            }
+            if has_stage { { speed_slider(scene, "menu-speed") } }
+        </div>
+    }
+}
+
+/// Renders the settings, which leave the menu open.
+fn settings(scene: &Scene) -> Html {
+    let layout = scene.ui.layout;
+    let theme = scene.ui.theme;
+    let switch = |test_id: &'static str, label: Text, is_on: bool, toggled: Layout| {
+        html! {
+            <label>
+                <span>{ scene.translate(label) }</span>
+                <input type="checkbox" data-testid={test_id} checked={is_on} onchange={scene.command_callback(Command::SetLayout(toggled))} />
+            </label>
+        }
+    };
+    let Layout { auto_slowdown, prefers_cluster_view, prefers_details, .. } = layout;
+
+    html! {
+        <>
+            <button class="plain" data-testid="theme" onclick={scene.command_callback(Command::SetTheme(theme.next()))}>
+                <span>{ scene.translate_with(Text::Theme, &[scene.translate(theme.label())]) }</span>{ icon("theme") }
+            </button>
+            { switch("ease", Text::SlowDownForElections, auto_slowdown, Layout { auto_slowdown: !auto_slowdown, ..layout }) }
+            { switch("cluster-first", Text::StartWithWholeCluster, prefers_cluster_view, Layout { prefers_cluster_view: !prefers_cluster_view, ..layout }) }
+            { switch("details-first", Text::StartWithDetails, prefers_details, Layout { prefers_details: !prefers_details, ..layout }) }
+        </>
+    }
+}
+
+/// Renders an entry that unfolds `contents`. The browser keeps at most one of them open.
+fn group(scene: &Scene, icon_name: &str, label: Text, contents: Html) -> Html {
+    html! {
+        <details name="menu">
+            <summary class="plain" data-testid={format!("group-{icon_name}")}>
+                { icon(icon_name) }<span>{ scene.translate(label) }</span>{ icon("down") }
+            </summary>
+            { contents }
+        </details>
+    }
+}
+
+fn entries(scene: &Scene, entries: &[Entry]) -> Html {
+    entries.iter().map(|it| entry(scene, *it, None)).collect()
+}
+
+/// Renders the button of an action, with `label` in place of the action's own.
+fn entry(scene: &Scene, (key, test_id): Entry, label: Option<Text>) -> Html {
     let Some(action) = actions::find_action(key) else { return html! {} };
     let availability = ActionContext::new(&scene.frame, &scene.ui).command(action);
     let title = availability.as_ref().err().cloned();
     let disabled = availability.is_err();
     let onclick =
         availability.map_or_else(|_| Callback::noop(), |command| close_and_send(scene, command));
-    let lang = (key == "language").then(|| scene.ui.lang.other().tag());
-    let label = if key == "language" { Text::OtherLanguage } else { action.label };
     html! {
-        <li>
-            <button class="plain" data-testid={test_id} {lang} {title} aria-disabled={disabled.to_string()} {onclick}>
-                { icon(key) }<span>{ scene.translate(label) }</span>
-                if let Some(key) = action.shortcuts.first() { <kbd>{ shortcut_label(key) }</kbd> }
-            </button>
-        </li>
-    }
-}
-
-/// Renders the button that opens the menu.
-pub fn menu_button(scene: &Scene) -> Html {
-    html! {
-        <button class="plain menu-open" data-testid="menu" aria-haspopup="dialog" aria-label={scene.translate(Text::Menu)}
-            onclick={scene.command_callback(Command::ToggleDialog(Dialog::Menu))}>
-            { icon("menu") }<span class="word">{ scene.translate(Text::Menu) }</span>
+        <button class="plain" data-testid={test_id} {title} aria-disabled={disabled.to_string()} {onclick}>
+            { icon(key) }<span>{ scene.translate(label.unwrap_or(action.label)) }</span>
+            if let Some(key) = action.shortcuts.first() { <kbd>{ shortcut_label(key) }</kbd> }
         </button>
     }
 }

@@ -250,6 +250,12 @@ fn entries(scene: &Scene, query: &str, pages: &Array) -> Vec<Entry> {
         });
     }
 
+    if scene.ui.embed.is_none() {
+        for game in games(scene) {
+            add_entry(game);
+        }
+    }
+
     let mut add_target =
         |kind: Text, label: String, alias: &'static str, command: Command, focus_id: &str| {
             let kind = scene.translate(kind).to_owned();
@@ -349,6 +355,17 @@ fn entries(scene: &Scene, query: &str, pages: &Array) -> Vec<Entry> {
     }
 
     ranks.into_iter().flatten().collect()
+}
+
+/// Returns the entries that open the two games.
+fn games(scene: &Scene) -> [Entry; 2] {
+    [(Text::BeatTitle, "#schedule"), (Text::GameTitle, "#game")].map(|(title, address)| Entry {
+        kind: scene.translate(Text::PaletteKindGame).to_owned(),
+        label: scene.translate(title).to_owned(),
+        alias: scene.translate(Text::PaletteKindGame),
+        effect: EntryEffect::Page(address.to_owned()),
+        unavailable_reason: None,
+    })
 }
 
 /// Converts a result of the site search to an entry.

@@ -1,7 +1,9 @@
 //! The dialog for choosing the template of a new system in the builder, the visual editor of
-//! scenarios. The dialog also lists the design briefs.
+//! scenarios. The dialog also leads to the design briefs and to a Kubernetes cluster.
 
+use super::menu::close_and_send;
 use crate::page_url;
+use crate::state::cluster::{ClusterDump, DumpSource};
 use crate::state::{Command, Scene};
 use crate::widgets::dialog::Modal;
 use std::sync::LazyLock;
@@ -32,6 +34,9 @@ pub fn templates_dialog(scene: &Scene) -> Html {
             <ul class="templates">
                 { for TEMPLATES.iter().enumerate().map(|(index, template)| choice(Some(index), template.key, template.title, template.hint)) }
                 if scene.ui.exercise.is_none() { { choice(None, "this", Text::BuildCurrentScenario, Text::BuildCurrentScenarioHint) } }
+                <li><button data-testid="open-cluster" onclick={close_and_send(scene, Command::Cluster(ClusterDump::new(DumpSource::Example)))}>
+                    <b>{ scene.translate(Text::ClusterTitle) }</b><span class="soft">{ scene.translate(Text::BuildClusterHint) }</span>
+                </button></li>
             </ul>
             <div class="brief-list"><h3>{ scene.translate(Text::BriefList) }</h3><ol>{ for briefs }</ol></div>
         </Modal>

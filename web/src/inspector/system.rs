@@ -115,6 +115,7 @@ fn actions(scene: &Scene) -> Html {
         <section>
             <h3>{ scene.translate(Text::Actions) }</h3>
             { action_buttons(scene, if scene.frame.view.control.is_empty() { &["add-worker"] } else { CONTROL_ACTIONS }) }
+            { action_buttons(scene, &["branch-list", "stops"]) }
             if !classes.is_empty() {
                 <h3>{ scene.translate(Text::SubmitTasks) }</h3>
                 <SubmitForm {classes} lang={scene.ui.lang} emit={scene.emit.clone()} />

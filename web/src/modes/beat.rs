@@ -75,6 +75,7 @@ impl Mode for BeatState {
         facts.key = "beat";
         facts.title = Some(common.translate(Text::BeatTitle).to_owned());
         facts.fragment = Some(common.address.keeping_student(&fragment));
+        facts.has_level_begun = Some(self.has_begun());
         facts.hides_run = true;
         facts.hides_notes = true;
         facts.content_id = Some("beat");

@@ -132,8 +132,8 @@ impl Mode for GameState {
         facts.hides_notes = true;
         facts.content_id = Some("level");
         facts.hidden_parts = Some(Parts::INDEXES);
+        facts.has_level_begun = Some(self.game.has_begun());
         facts.turns = Some(Turns {
-            has_begun: self.game.has_begun(),
             is_open: self.shown_outcome() == Outcome::Open,
             is_waiting: self.is_waiting,
             is_won: self.win.is_some(),

@@ -3,6 +3,7 @@
 use super::browser::Browser;
 use super::watching::{assert_contains, seconds};
 use crate::page::Event;
+use crate::state::{Command, Layout};
 use crate::widgets::headline::scenario_headline_text;
 use crate::widgets::knob::parameter_knob;
 use switchyard_api::scenario::{Step, from_text};
@@ -26,4 +27,27 @@ fn a_manual_policy_change_replaces_the_headline_and_hides_the_knob() {
     assert_contains(&scenario_headline_text(&scene), &["with a policy that you changed"]);
     assert!(scene.ui.shows_picture(&scene.frame) && scene.knob_comparison.knob().is_some());
     assert_eq!(parameter_knob(&scene), yew::Html::default());
+}
+
+#[test]
+fn the_details_stay_open_in_the_next_scenario_only_if_the_settings_ask_for_that() {
+    for prefers_details in [false, true] {
+        let mut browser = Browser::open("play/");
+        browser.send(Command::SetLayout(Layout { prefers_details, ..browser.ui().layout }));
+        browser.send(Command::ShowDetails(true));
+        browser.choose("convoy-fcfs");
+        assert_eq!(browser.ui().shows_details(), prefers_details);
+
+        browser.send(Command::ShowDetails(true));
+        browser.open_tab("play/#stride");
+        assert_eq!(browser.ui().shows_details(), prefers_details);
+    }
+}
+
+#[test]
+fn only_a_scenario_with_several_nodes_offers_the_whole_cluster() {
+    for (key, is_offered) in [("convoy-fcfs", false), ("two-choices", true)] {
+        let browser = Browser::open(&format!("play/#{key}"));
+        assert_eq!(browser.ui().offers_stage_switch(&browser.common().frame), is_offered, "{key}");
+    }
 }

@@ -25,14 +25,8 @@ fn open_small(url: &str) -> Browser {
 fn outcome(browser: &Browser) -> String {
     let ui = browser.ui();
     let downloads: Vec<_> = browser.tab().downloads.iter().map(|(name, _)| name).collect();
-    let state = (
-        ui.mode.key,
-        ui.mode.turns.map(|turns| turns.has_begun),
-        ui.dialog,
-        ui.lang,
-        ui.presentation,
-        downloads,
-    );
+    let state =
+        (ui.mode.key, ui.mode.has_level_begun, ui.dialog, ui.lang, ui.presentation, downloads);
     format!("{state:?} {} {}", ui.recorder.is_some(), browser.config().to_yaml())
 }
 
@@ -47,6 +41,7 @@ fn commands_of_buttons(url: &str) -> Vec<Command> {
     if url.starts_with("play/") {
         commands.extend([
             Command::ToggleDialog(Dialog::Scenarios),
+            Command::ToggleDialog(Dialog::Share),
             Command::OpenBuiltin(opening_index()),
             Command::OpenLevel(Some(1)),
             Command::OpenStory("zab"),

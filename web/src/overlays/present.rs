@@ -267,7 +267,7 @@ fn footer(scene: &Scene) -> Html {
                 <span class="playhead" id="playhead"></span>
             </div>
             { parameter_knob(scene) }
-            if scene.ui.has_picture(frame) { { button(scene, "switch-stage") } }
+            if scene.ui.offers_stage_switch(frame) { { button(scene, "switch-stage") } }
             { for ["cue-back", "cue-on", "room", "present"].map(|key| button(scene, key)) }
         </footer>
     }

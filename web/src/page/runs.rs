@@ -7,7 +7,7 @@ use crate::panic_report;
 use crate::state::exercise::ActiveExercise;
 use crate::state::offer::Takeover;
 use crate::state::share::LinkParams;
-use crate::state::{Banner, Ui};
+use crate::state::{Banner, Pane, Ui};
 use std::rc::Rc;
 use switchyard_api::scenario::RunConfig;
 use switchyard_view::library::{OpenError, describe_error};
@@ -67,6 +67,12 @@ impl Common {
         self.flush_address();
         self.reload_run(run)?;
         self.begin_history_entry();
+        if self.ui.builtin_index.is_some() && !self.ui.layout.prefers_details {
+            // The details were opened for the previous scenario, and would cover this one's buttons.
+            let ui = self.ui_mut();
+            ui.layout.shows_details = false;
+            ui.pane = Pane::Stage;
+        }
         self.run_change = Some(RunChange::Replaced);
         Ok(())
     }

@@ -219,10 +219,10 @@ impl Common {
             ui.pane = Pane::Stage;
             ui.forget_event();
         } else if has_log && !has_other_focus {
-            ui.tab = Tab::Log;
-            ui.pane = Pane::Panel;
+            // The picture has the logs already, but not the history of the messages.
+            ui.show_panel(Tab::Lanes);
         }
-        self.set_layout(Layout { shows_details, ..self.ui.layout });
+        ui.layout.shows_details = shows_details;
     }
 
     fn focus_event_filter(&mut self) {

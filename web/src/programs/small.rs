@@ -5,7 +5,7 @@
 use super::mounting::{HAND_OVER_FUNCTION, mount_point, prepare};
 use crate::address::Address;
 use crate::app::{App, Frontend, Props};
-use crate::dialogs::menu::playback_menu_dialog;
+use crate::dialogs::menu::{playback_menu_dialog, share_dialog};
 use crate::modes::{game, story};
 use crate::page::hand_over::Request;
 use crate::page::{Answer, Common, Effect, HostMessage, Opener, Program};
@@ -162,7 +162,11 @@ impl Frontend for Small {
     }
 
     fn dialog(&self, scene: &Scene) -> Html {
-        html! { if scene.ui.dialog == Dialog::Menu { { playback_menu_dialog(scene) } } }
+        match scene.ui.dialog {
+            Dialog::Menu => playback_menu_dialog(scene),
+            Dialog::Share => share_dialog(scene),
+            _ => Html::default(),
+        }
     }
 }
 
@@ -175,6 +179,7 @@ fn serves_command(command: &Command, common: &Common) -> bool {
         Command::ApplyInput(_) | Command::Reset | Command::Replay if is_level => true,
         _ if is_level && command.is_unavailable_in_level() => true,
         Command::ApplyInput(input) => !input.sets_policy() && !needs_optional_part(input),
+        Command::ToggleDialog(Dialog::Share) => true,
         Command::ToggleDialog(dialog) => is_figure && *dialog == Dialog::Menu,
         Command::Reset => is_figure && serves_address(&common.address),
         // The address may have come to name a student.

@@ -15,10 +15,13 @@ use yew::{Event, Html, html};
 /// stage (the animated picture of the run).
 pub fn top_bar(scene: &Scene) -> Html {
     let lang = scene.ui.lang;
-    let current = scene.ui.mode.place.unwrap_or(Place::Play);
+    let current = scene.ui.place();
     let mut navigation = header::playground_navigation("../", lang, current);
     // "Play" leads to the opening, so there it would lead nowhere.
-    if scene.ui.builtin_index == Some(opening_index()) && scene.ui.mode.is_plain_run() {
+    if current == Place::Play
+        && scene.ui.builtin_index == Some(opening_index())
+        && scene.ui.mode.is_plain_run()
+    {
         navigation.unlink_current();
     }
 
@@ -34,9 +37,8 @@ pub fn top_bar(scene: &Scene) -> Html {
             { header_html(navigation) }
             { chooser_button(scene) }
             { header_html(header::search_button(lang)) }
-            <button class="plain" data-testid="share" title={scene.translate(Text::ShareHint)} aria-label={scene.translate(Text::Share)} onclick={scene.command_callback(Command::Share)}>
-                { icon("share") }<span class="word">{ scene.translate(Text::Share) }</span>
-            </button>
+            { menu::language_button(scene, "language") }
+            { menu::share_button(scene, "share") }
             { menu::menu_button(scene) }
             { file_input(scene) }
         </header>

@@ -73,24 +73,27 @@ pub fn picture_buttons(scene: &Scene) -> Html {
     html! {
         <>
             { policy_role.map(|role| editor_button(scene, role, "picture-write")) }
-            <button class="plain boxed switch" data-testid="switch-stage" aria-label={scene.translate(label)} onclick={scene.command_callback(Command::ShowPicture(!is_shown))}>
-                { icon(icon_name) }<span class="word">{ scene.translate(label) }</span>
-            </button>
+            if scene.ui.offers_stage_switch(&scene.frame) {
+                <button class="plain boxed switch" data-testid="switch-stage" aria-label={scene.translate(label)} onclick={scene.command_callback(Command::ShowPicture(!is_shown))}>
+                    { icon(icon_name) }<span class="word">{ scene.translate(label) }</span>
+                </button>
+            }
         </>
     }
 }
 
-/// Renders the button that opens the story of the scenario. The opening screen has enough controls
-/// already, so it offers its story in the menu.
+/// Renders the button that opens the story of the scenario.
 fn story_button(scene: &Scene) -> Option<Html> {
     let ui = &scene.ui;
-    let key = ui.story_key(&scene.frame).filter(|key| *key != OPENING_STORY)?;
+    let key = ui.story_key(&scene.frame)?;
     if ui.embed.is_some() || ui.exercise.is_some() || ui.mode.edited_role.is_some() {
         return None;
     }
     let onclick = scene.command_callback(Command::OpenStory(key));
+    // The sandbox has its main buttons in the headline.
+    let class = if key == OPENING_STORY { "plain boxed" } else { "plain main tell" };
     Some(
-        html! { <button class="plain main tell" data-testid="open-story" {onclick}>{ scene.translate(Text::StoryAction) }</button> },
+        html! { <button {class} data-testid="open-story" {onclick}>{ scene.translate(Text::StoryAction) }</button> },
     )
 }
 

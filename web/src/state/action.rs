@@ -78,7 +78,7 @@ impl<'a> ActionContext<'a> {
             jump_target: ui.jump_target,
             embedded: ui.embed.is_some(),
             has_exercise: ui.exercise.is_some(),
-            has_level_begun: ui.mode.turns.map(|turns| turns.has_begun),
+            has_level_begun: ui.mode.has_level_begun,
             is_presenting: ui.presentation.is_some(),
             story_key: ui.story_key(frame),
             speed: ui.mode.story.as_ref().map_or(frame.chosen_speed, |story| story.tempo),

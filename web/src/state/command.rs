@@ -105,7 +105,7 @@ pub enum Command {
     WidenPanel(bool),
     /// Changes the page layout.
     SetLayout(Layout),
-    /// Shows or hides the panels and the inspector. A replicated cluster starts with its log.
+    /// Shows or hides the panels and the inspector. A replicated cluster starts with its messages.
     ShowDetails(bool),
     /// Switches panes on a screen that fits only one.
     ShowPane(Pane),
@@ -209,6 +209,7 @@ impl Command {
             Self::CloseDialog
                 | Self::ToggleDialog(
                     Dialog::Menu
+                        | Dialog::Share
                         | Dialog::Scenarios
                         | Dialog::Help
                         | Dialog::Palette
@@ -217,6 +218,7 @@ impl Command {
                 | Self::Share
                 | Self::SwitchLanguage
                 | Self::SetTheme(_)
+                | Self::SetLayout(_)
                 | Self::BrowseFiles
                 | Self::DragFile(_)
                 | Self::OpenFiles(_)

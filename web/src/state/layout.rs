@@ -26,8 +26,10 @@ pub struct Layout {
     /// Whether the window is wide enough for two panels side by side.
     pub fits_two_panels: bool,
     /// Whether the panels and inspector are shown. Otherwise the stage (the animated view of the
-    /// run) fills the page.
+    /// run) fills the page. This is not stored, because it is a choice about one scenario.
     pub shows_details: bool,
+    /// Whether scenarios open with the panels and the inspector.
+    pub prefers_details: bool,
     /// Whether playback slows down automatically around elections.
     pub auto_slowdown: bool,
     /// Whether scenarios open with the view of the whole cluster, instead of the diagram specific
@@ -43,6 +45,7 @@ impl Default for Layout {
             split: 500,
             fits_two_panels: true,
             shows_details: false,
+            prefers_details: false,
             auto_slowdown: true,
             prefers_cluster_view: false,
         }
@@ -55,7 +58,7 @@ impl Layout {
         let number = |key: &str| storage.get(key).and_then(|text| text.parse().ok());
         let pinned_tab = storage.get("pinned").and_then(|key| Tab::from_key(key));
         let split = number("split").unwrap_or(500).clamp(SPLIT_MIN, SPLIT_MAX);
-        let shows_details = storage.get("closer").is_some_and(|value| &**value == "yes");
+        let prefers_details = storage.get("details").is_some_and(|value| &**value == "yes");
         let auto_slowdown = storage.get("eased").is_none_or(|value| &**value == "yes");
         let prefers_cluster_view = storage.get("cluster").is_some_and(|value| &**value == "yes");
         Self {
@@ -63,7 +66,8 @@ impl Layout {
             panel_height: number("panels"),
             split,
             fits_two_panels: true,
-            shows_details,
+            shows_details: prefers_details,
+            prefers_details,
             auto_slowdown,
             prefers_cluster_view,
         }
@@ -78,7 +82,7 @@ impl Layout {
         );
         storage.set("split", &self.split.to_string());
         for (key, value) in [
-            ("closer", self.shows_details),
+            ("details", self.prefers_details),
             ("eased", self.auto_slowdown),
             ("cluster", self.prefers_cluster_view),
         ] {

@@ -40,6 +40,8 @@ pub struct ModeFacts {
     pub is_designing: bool,
     /// The kind of policy whose script is being edited.
     pub edited_role: Option<Role>,
+    /// Whether the level of a game has a move or a turn to undo, or `None` outside a game.
+    pub has_level_begun: Option<bool>,
     /// The state of the turns, if time passes only in turns.
     pub turns: Option<Turns>,
     /// The story that is being read or loaded.
@@ -49,8 +51,6 @@ pub struct ModeFacts {
 /// The state of a run that is played in turns.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Turns {
-    /// Whether there is a turn to undo.
-    pub has_begun: bool,
     /// Whether the game can go on, as far as playback has shown it.
     pub is_open: bool,
     /// Whether time waits for the next move.

@@ -19,6 +19,7 @@ use std::rc::Rc;
 use switchyard_api::ids::Seq;
 use switchyard_api::predicate::EventCategory;
 use switchyard_api::subject::PictureKind;
+use switchyard_navigation::Place;
 use switchyard_view::embed_layout::EmbedLayout;
 use switchyard_view::frame::{ComparedBranch, Frame, StageSide};
 use switchyard_view::library;
@@ -88,6 +89,8 @@ pub enum Dialog {
     None,
     /// The main menu.
     Menu,
+    /// The ways to share the run.
+    Share,
     /// The scenario chooser.
     Scenarios,
     /// The help dialog.
@@ -224,6 +227,14 @@ impl Ui {
         race.or(frame.compared.as_ref().map(Overlay::Compare))
     }
 
+    /// Returns the entry of the header that is marked as the current one.
+    pub fn place(&self) -> Place {
+        if self.dialog == Dialog::Templates {
+            return Place::Build;
+        }
+        self.mode.place.unwrap_or(Place::Play)
+    }
+
     /// Returns the selected item and event.
     pub fn selection(&self) -> Selection {
         Selection { selected: self.selected, event: self.selected_event }
@@ -325,6 +336,14 @@ impl Ui {
             && self.prefers_picture.unwrap_or(
                 self.embed.is_some() || self.mode.is_designing || !self.layout.prefers_cluster_view,
             )
+    }
+
+    /// Returns whether a button switches between the picture and the whole cluster. The cluster of
+    /// a single CPU would be an almost empty page.
+    pub fn offers_stage_switch(&self, frame: &Frame) -> bool {
+        let is_single_cpu =
+            frame.picture_kind == PictureKind::Queue && frame.view.workers.len() < 2;
+        self.has_picture(frame) && !(is_single_cpu && self.shows_picture(frame))
     }
 
     /// Returns the kind of picture that is drawn for `frame`. Compared branches and protocols show

@@ -48,7 +48,8 @@ pub fn Modal(props: &Props) -> Html {
         }
     };
     // A click outside closes only the dialogs in which it cannot lose the user's work.
-    let closedby = matches!(scene.ui.dialog, Dialog::Menu | Dialog::Scenarios).then_some("any");
+    let closedby = matches!(scene.ui.dialog, Dialog::Menu | Dialog::Share | Dialog::Scenarios)
+        .then_some("any");
 
     html! {
         <dialog ref={dialog} class="leaf" aria-label={scene.translate(*title)} data-testid={*name} {closedby} {oncancel}>

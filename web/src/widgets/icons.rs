@@ -5,7 +5,7 @@ use yew::{Html, html};
 /// Renders the icon called `name`, or nothing if there is no such icon.
 pub fn icon(name: &str) -> Html {
     let data = match name {
-        "embed" | "write" | "own-raft" => {
+        "embed" | "write" => {
             "M5.400 3.500 1 8l4.400 4.500 1.300-1.300L3.600 8l3.100-3.200zM10.600 3.500 9.300 4.800 12.400 8l-3.100 3.200 1.300 1.300L15 8z"
         }
         "export" => {
@@ -18,7 +18,7 @@ pub fn icon(name: &str) -> Html {
         "step" | "story" => "M6 3v10l7-5zM2.5 3h2v10h-2z",
         "end" => "M11 3h2v10h-2zM3 3v10l7-5z",
         "slower" => "M3 7h10v2H3z",
-        "faster" | "new" => "M7 3h2v4h4v2H9v4H7V9H3V7h4z",
+        "faster" => "M7 3h2v4h4v2H9v4H7V9H3V7h4z",
         "close" => {
             "M4.4 3 8 6.6 11.6 3 13 4.4 9.4 8l3.6 3.6-1.4 1.4L8 9.4 4.4 13 3 11.6 6.6 8 3 4.4z"
         }
@@ -35,14 +35,19 @@ pub fn icon(name: &str) -> Html {
         "protocols" => {
             "M8 1a2.6 2.6 0 1 0 .01 0zM3.4 9a2.6 2.6 0 1 0 .01 0zM12.6 9a2.6 2.6 0 1 0 .01 0z"
         }
-        "cluster" => "M2 2h3v12H2zM6.5 2h3v8h-3zM11 2h3v5h-3z",
         "build" => {
             "M1 6h4v4H1zM11 1.500h4v4h-4zM11 10.500h4v4h-4zM5 7.300h2.300V2.800H11v1.400H8.700v7.600H11v1.400H7.300V8.700H5z"
         }
         "race" => "M2 3h9v2H2zM2 7h6v2H2zM2 11h12v2H2z",
         "menu" => "M1.5 2.3h13v1.4h-13zm0 5h13v1.4h-13zm0 5h13v1.4h-13z",
-        "jobs" => {
-            "M2 2.500h12v11H2zM3.400 3.900v2h2.800v-2zM7.600 3.900v2h5v-2zM3.400 7.200v2h2.800v-2zM7.600 7.200v2h5v-2zM3.400 10.500v1.600h2.800v-1.600zM7.600 10.500v1.600h5v-1.600z"
+        "settings" => {
+            "M2 4h7V2.500h2.500V4H14v1.400h-2.500V7H9V5.400H2zm0 6.600h2.500V9H7v1.600h7V12H7v1.500H4.500V12H2z"
+        }
+        "palette" => {
+            "M2 3h2v2H2zm4 .3h8v1.400H6zM2 7h2v2H2zm4 .3h8v1.400H6zM2 11h2v2H2zm4 .3h8v1.400H6z"
+        }
+        "help" => {
+            "M4.500 5.500a3.500 3.500 0 1 1 5.300 3c-.7.400-.9.800-.9 1.500v.5H7.100V10c0-1.400.6-2.300 1.700-3a1.700 1.700 0 1 0-2.500-1.500zM7 12h2v2H7z"
         }
         "present" => {
             "M1.500 2.500h13v9h-13zM3.100 4.100v5.800h9.800V4.100zM7.200 11.500h1.600v1.200h2.700v1.300h-7v-1.300h2.700z"

@@ -13,6 +13,7 @@ texts! {
     BuildScheduler: "A replicated scheduler", "带副本的调度器";
     BuildSchedulerHint: "3 control nodes agree by Raft which worker runs each task.", "3 个控制节点用 Raft 商定每个任务交给哪个工作节点。";
     BuildCurrentScenario: "This scenario", "当前场景";
+    BuildClusterHint: "Find out why a pod is pending, in an example or in your own cluster.", "查明 Pod 为什么无法调度：可以用示例，也可以用你自己的集群。";
     BuildCurrentScenarioHint: "Start from the running scenario. Settings that the builder cannot edit are kept.", "在正在运行的场景上继续。没有控件的设置原样保留。";
 
     // The diagram.

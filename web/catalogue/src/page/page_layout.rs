@@ -45,7 +45,6 @@ texts! {
     Race: "Race", "竞赛";
     Export: "Figure", "图";
     Share: "Share", "分享";
-    ShareHint: "Copy a link to this moment", "复制当前时刻的链接";
     Copied: "Link copied", "链接已复制";
     CopyFailed: "The browser did not let the page copy. The link is in the address bar.", "浏览器不允许复制。链接就在地址栏里。";
     Language: "Language", "语言";
@@ -75,6 +74,7 @@ texts! {
     PaletteOneResult: "1 entry", "1 项";
     PaletteCount: "{0} entries", "{0} 项";
     PaletteKindAction: "do", "操作";
+    PaletteKindGame: "game", "游戏";
     PaletteKindPanel: "panel", "面板";
     PaletteKindNode: "look at", "查看";
     PaletteKindTask: "task", "任务";

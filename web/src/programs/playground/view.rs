@@ -10,7 +10,7 @@ use crate::dialogs::embed::EmbedDialog;
 use crate::dialogs::exercise_maker::ExerciseMaker;
 use crate::dialogs::export::ExportDialog;
 use crate::dialogs::help::help_dialog;
-use crate::dialogs::menu::menu_dialog;
+use crate::dialogs::menu::{menu_dialog, share_dialog};
 use crate::dialogs::palette::Palette;
 use crate::dialogs::saved_runs::SavedRunsDialog;
 use crate::dialogs::scenarios::ScenarioChooser;
@@ -82,6 +82,7 @@ pub(super) fn dialog(scene: &Scene) -> Html {
         // The cluster view renders this dialog itself.
         Dialog::None | Dialog::Cluster => html! {},
         Dialog::Menu => menu_dialog(scene),
+        Dialog::Share => share_dialog(scene),
         Dialog::Help => help_dialog(scene),
         Dialog::Templates => templates_dialog(scene),
         Dialog::Scenarios => html! { <ScenarioChooser ..scene.clone() /> },
