@@ -249,7 +249,7 @@ async fn breakpoint_pauses_at_exactly_the_matching_event() -> Result<()> {
         ensure!(link.at == event.at && link.fingerprint == Some(session.fingerprint().value()));
 
         // Jump forward to the next leader change, then back to the previous completion.
-        page.click("stops").await?;
+        page.click("set-stops").await?;
         page.click("jump-forward-leader-change").await?;
         let next = page
             .wait_for("a jump", async || {
