@@ -171,7 +171,7 @@ async fn builder_sizes_a_tier_with_a_slow_server_and_shares_the_answer_by_link()
     with_page("builder_servers", async |page| {
         page.open_and_pause().await?;
         let add_server = "nodes.0.count-more";
-        page.client.find(fantoccini::Locator::LinkText("Build")).await?.click().await?;
+        page.client.find(Locator::LinkText("Build")).await?.click().await?;
         page.click_all(&["template-server", add_server, add_server, "build-slow"]).await?;
         click_card(page, "clients").await?;
         fill_and_submit(page, "workload.0.arrivals.poisson.rate", "10").await?;
