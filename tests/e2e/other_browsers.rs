@@ -100,9 +100,9 @@ async fn check_raft_game(page: &Page) -> Result<()> {
 
         if node == "n1" {
             page.click("menu").await?;
-            page.wait_for_js("the playground's menu", "one('.site-map')").await?;
+            page.wait_for_js("the playground's menu", "one('[data-testid=menu-sheet]')").await?;
             page.press(&[Key::Escape]).await?;
-            page.wait_for_js("the menu to close", "!one('.site-map')").await?;
+            page.wait_for_js("the menu to close", "!one('[data-testid=menu-sheet]')").await?;
         }
     }
     page.click("game-code").await?;
@@ -154,7 +154,7 @@ async fn check_raft_starter(page: &Page) -> Result<()> {
 }
 
 async fn check_fingerprint(page: &Page) -> Result<()> {
-    page.client.execute("localStorage['switchyard.closer'] = 'yes'", Vec::new()).await?;
+    page.client.execute("localStorage['switchyard.details'] = 'yes'", Vec::new()).await?;
     page.open_at("leader-crash", Time(12_000_000)).await?;
     let mut native =
         Session::new(builtin::scenario("leader-crash").context("the scenario is built in")?)?;

@@ -35,16 +35,6 @@ impl HtmlNode {
     ) -> Self {
         Self { text, ..Self::new(tag, attributes, Vec::new()) }
     }
-
-    /// Turns the links to the current place into plain labels.
-    pub fn unlink_current(&mut self) {
-        if self.attributes.iter().any(|(name, value)| *name == "aria-current" && value == "true") {
-            self.attributes.retain(|(name, _)| *name != "href");
-        }
-        for child in &mut self.children {
-            child.unlink_current();
-        }
-    }
 }
 
 impl fmt::Display for HtmlNode {

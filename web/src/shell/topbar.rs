@@ -6,8 +6,7 @@ use crate::dialogs::menu;
 use crate::state::{Command, Dialog, Scene};
 use crate::widgets::icons::icon;
 use switchyard_browser::header_html;
-use switchyard_navigation::{Place, header};
-use switchyard_view::library::opening_index;
+use switchyard_navigation::header;
 use switchyard_view::text::Text;
 use yew::{Event, Html, html};
 
@@ -15,15 +14,7 @@ use yew::{Event, Html, html};
 /// stage (the animated picture of the run).
 pub fn top_bar(scene: &Scene) -> Html {
     let lang = scene.ui.lang;
-    let current = scene.ui.place();
-    let mut navigation = header::playground_navigation("../", lang, current);
-    // "Play" leads to the opening, so there it would lead nowhere.
-    if current == Place::Play
-        && scene.ui.builtin_index == Some(opening_index())
-        && scene.ui.mode.is_plain_run()
-    {
-        navigation.unlink_current();
-    }
+    let navigation = header::playground_navigation("../", lang, scene.ui.place());
 
     html! {
         <header class="top">
