@@ -43,8 +43,8 @@ pub async fn play_optimally(page: &Page, level: &Level, device: Device) -> Resul
         }
 
         play = play.with_move(option).context("the move is possible")?;
-        let made = "document.querySelectorAll('.game-moves li:not(.game-open)').length";
-        page.wait_for_js("the move", &format!("{made} === {}", play.text().len())).await?;
+        let move_count = "document.querySelectorAll('.game-moves li:not(.game-open)').length";
+        page.wait_for_js("the move", &format!("{move_count} === {}", play.text().len())).await?;
     }
     page.expect_text("card-you", &["★★★"]).await.map(drop)
 }

@@ -192,7 +192,7 @@ impl BeatState {
         if let Some(code) = beat::code(&self.play, &common.ui.student)
             && common.ui.embed.is_some()
         {
-            common.post_event(vec![("event", "solved".into()), ("code", code.into())]);
+            common.post_event(vec![("event", "solved".into()), ("code", code)]);
         }
     }
 }

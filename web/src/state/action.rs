@@ -81,7 +81,7 @@ impl<'a> ActionContext<'a> {
             has_level_begun: ui.mode.has_level_begun,
             is_presenting: ui.presentation.is_some(),
             story_key: ui.story_key(frame),
-            speed: ui.mode.story.as_ref().map_or(frame.chosen_speed, |story| story.tempo),
+            speed: ui.mode.story.as_ref().map_or(frame.chosen_speed, |facts| facts.tempo),
         }
     }
 

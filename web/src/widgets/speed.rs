@@ -10,7 +10,7 @@ use yew::{Html, InputEvent, TargetCast, html};
 /// story it sets the tempo.
 pub fn speed_slider(scene: &Scene, test_id: &'static str) -> Html {
     let frame = &scene.frame;
-    let tempo = scene.ui.mode.story.as_ref().map(|story| story.tempo);
+    let tempo = scene.ui.mode.story.as_ref().map(|facts| facts.tempo);
     let has_auto = frame.has_auto_speed && tempo.is_none();
     let chosen = tempo.or((!frame.is_speed_auto).then_some(frame.chosen_speed));
     let (first, last) = match tempo {

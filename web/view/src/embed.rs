@@ -114,10 +114,10 @@ impl EmbedOptions {
         let exercise = value("exercise")?;
         let raft = value("raft")?.as_deref().map(parse_raft).transpose()?;
         let scenario = value("scenario")?.unwrap_or_default();
-        let story = value("story")?;
+        let story_source = value("story")?;
         if views.overview {
             let has_more = views.headline || views.starts_with_picture || views.panel.is_some();
-            let is_plain_run = exercise.is_none() && raft.is_none() && story.is_none();
+            let is_plain_run = exercise.is_none() && raft.is_none() && story_source.is_none();
             if has_more || !is_plain_run || scenario != OVERVIEW_KEY {
                 return Err(message!(
                     "the view overview stands alone, and shows only the scenario {OVERVIEW_KEY}",
@@ -147,7 +147,7 @@ impl EmbedOptions {
             scenario,
             exercise,
             student: value("student")?,
-            story,
+            story: story_source,
             raft,
             at,
             autoplay: flag("autoplay", false)?,

@@ -103,7 +103,8 @@ impl Board {
                 f64::from(now.abs_diff(second)) < NOW_CLEARANCE * self.seconds
             });
             if !is_covered {
-                let class = if second as usize % (2 * step) == 0 { "tick" } else { "tick minor" };
+                let class =
+                    if (second as usize).is_multiple_of(2 * step) { "tick" } else { "tick minor" };
                 let tick = Piece::new(
                     format!("tick-{second}"),
                     class,

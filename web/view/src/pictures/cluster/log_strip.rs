@@ -44,9 +44,9 @@ pub fn draw(svg: &mut SvgBuilder, canvas: &Canvas, area: Area) {
         let [width, height] = [COLUMN_PITCH - CELL_GAP, pitch - CELL_GAP].map(svg_number);
         for index in indexes.clone() {
             let term = if index <= row.last_index { row.term(index) } else { None };
-            let look = (term, index <= row.commit_index);
-            if runs.last().is_none_or(|(other, _)| *other != look) {
-                runs.push((look, String::new()));
+            let appearance = (term, index <= row.commit_index);
+            if runs.last().is_none_or(|(other, _)| *other != appearance) {
+                runs.push((appearance, String::new()));
             }
             if let Some((_, path)) = runs.last_mut() {
                 let _ = write!(path, "M{} {y}h{width}v{height}h-{width}z", svg_number(x_of(index)));

@@ -220,10 +220,10 @@ fn a_random_play_does_all_work_within_the_capacity_and_can_be_read_back() {
                 assert!(schedule.start_of(index) >= ready.chain([task.arrival]).max(), "{context}");
             }
             for bar in &schedule.bars {
-                let beside = schedule.bars.iter().filter(|other| {
+                let concurrent = schedule.bars.iter().filter(|other| {
                     other.worker == bar.worker && (other.start..other.end).contains(&bar.start)
                 });
-                let cpus: usize = beside.map(|other| level.tasks[other.task].cpus).sum();
+                let cpus: usize = concurrent.map(|other| level.tasks[other.task].cpus).sum();
                 assert!(cpus <= level.cpu_count, "{context}");
             }
 
