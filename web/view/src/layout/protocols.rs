@@ -105,13 +105,18 @@ fn unavailable_for(lane: &Frame) -> Option<Duration> {
         .map(|it| lane.view.now.since(it.fault))
 }
 
+/// Returns the lane's failover, unless another outage has come and gone since.
+fn latest_failover(lane: &Frame) -> Option<Failover> {
+    let outage_start = lane.world().latest_outage_start();
+    probe_metrics(lane).failover.filter(|it| it.answered.is_none_or(|at| at > outage_start))
+}
+
 /// Returns the seconds that the lane has taken to answer again. After a fault of its leader they
 /// count from that fault, as the phases do, and not from the next write of the probe.
 fn recovery_seconds(lane: &Frame) -> f64 {
-    let probe = probe_metrics(lane);
-    match probe.failover {
+    match latest_failover(lane) {
         Some(Failover { fault, answered: Some(at), .. }) => at.since(fault).as_secs_f64(),
-        _ => probe.last_outage,
+        _ => probe_metrics(lane).last_outage,
     }
 }
 
@@ -189,7 +194,7 @@ fn has_probe(lane: &Frame) -> bool {
 /// Returns the phases of the failover since the last fault of the lane's leader.
 pub fn failover_phases(lane: &Frame, lang: Lang) -> Vec<FailoverPhase> {
     let Some((Failover { fault, phases, answered }, profile)) =
-        probe_metrics(lane).failover.zip(protocol_profile(&lane.view))
+        latest_failover(lane).zip(protocol_profile(&lane.view))
     else {
         return Vec::new();
     };
@@ -505,6 +510,21 @@ mod tests {
             (expected.to_owned(), vec![COMMIT_ROW, COMMIT_ROW, ELECTION_ROW])
         );
         assert!(state_at(1_200).0.starts_with("All answer again: Raft and Multi-Paxos after 199"));
+    }
+
+    #[test]
+    fn a_later_outage_takes_the_place_of_a_failover() {
+        let text = "{version: 1, until: 10s, nodes: [], network: {latency: {fixed: 5ms}}, \
+            control: {raft: {nodes: 3, pre_vote: false, check_quorum: false}}, \
+            compare: {with: [multi_paxos]}, script: [{at: 0s, timeout: n1}, \
+            {at: 600ms, crash: leader}, {at: 2s, crash: follower}, {at: 6s, restart: n1}]}";
+        let config = switchyard_api::scenario::RunConfig::parse(text).unwrap();
+        let mut player = Player::new(config).unwrap();
+        player.seek(Time(9_000_000));
+        for lane in player.frame_after_catch_up().protocol_frames.iter() {
+            assert!((4.0..5.0).contains(&recovery_seconds(lane)));
+            assert!(failover_phases(lane, Lang::En).is_empty());
+        }
     }
 
     #[test]

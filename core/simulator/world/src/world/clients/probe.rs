@@ -175,6 +175,13 @@ impl Probe {
 }
 
 impl World {
+    /// Returns the start of the latest outage that the probe has seen to its end, or else time 0.
+    #[doc(hidden)]
+    pub fn latest_outage_start(&self) -> Time {
+        let probe = self.control_plane.replicated.as_ref().and_then(|plane| plane.probe.as_ref());
+        probe.map_or(Time::ZERO, |probe| probe.outages.last_start)
+    }
+
     #[inline(never)]
     pub(in crate::world) fn on_probe(&mut self, sink: &mut AnySink<'_>) {
         self.control_plane.schedule_probe(&mut self.timeline);
