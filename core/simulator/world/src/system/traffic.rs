@@ -147,12 +147,14 @@ impl ClientWindow {
 
     /// Returns the 99th percentile of the latency of the answered requests.
     pub fn answered_p99(&self) -> Option<Duration> {
-        self.answered_percentile("p99")
+        Duration::from_secs_f64(self.latencies.statistic("p99", 0)?)
     }
 
-    /// Returns the percentile `name`, such as `p95`, of the latency of the answered requests.
-    pub fn answered_percentile(&self, name: &str) -> Option<Duration> {
-        Duration::from_secs_f64(self.latencies.statistic(name, 0)?)
+    /// Returns the percentile `name`, such as `p95`, of the latency. A failed request counts as
+    /// infinitely slow, as it does in a goal, so a percentile that lies among them is `None`.
+    pub fn latency_percentile(&self, name: &str) -> Option<Duration> {
+        let seconds = self.latencies.statistic(name, self.failed)?;
+        if seconds.is_finite() { Duration::from_secs_f64(seconds) } else { None }
     }
 
     pub(super) fn prepend(&mut self, earlier: &Self) {

@@ -219,13 +219,10 @@ impl Axis {
 /// Returns the latency at `percentile`, such as `p95`. If so many requests have failed that the
 /// percentile lies among them, their timeouts must not look like quick answers.
 fn latency_at(clients: &ClientWindow, percentile: &str) -> Option<Duration> {
-    let quantile: f64 = percentile.replace('p', "0.").parse().ok()?;
-    let answered = clients.answered_percentile(percentile);
-    if clients.error_rate()? <= 1.0 - quantile {
-        return answered;
-    }
-    let failed = clients.median_failed.map(|request| request.latency);
-    answered.max(failed).filter(|latency| !latency.is_zero())
+    clients.latency_percentile(percentile).or_else(|| {
+        let failed = clients.median_failed.map(|request| request.latency);
+        clients.answered_p99().max(failed).filter(|latency| !latency.is_zero())
+    })
 }
 
 #[cfg(test)]
