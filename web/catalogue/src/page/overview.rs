@@ -18,6 +18,10 @@ texts! {
     OverviewElectedMore: "A majority voted for it, so new tasks can reach the workers again.", "多数节点投了它的票，新任务又能到达工作节点了。";
     OverviewDown: "{0} is down.", "{0} 已宕机。";
     OverviewNodeDownMore: "The others are still a majority, so tasks keep flowing. Click it to restart it.", "其余节点仍是多数，任务照常处理。点击它可以重启。";
+    OverviewNodesDown: "{0} are down.", "{0} 已宕机。";
+    OverviewNodesDownMore: "The others are just a majority, so tasks keep flowing. Click a node to restart it.", "其余节点刚好是多数，任务照常处理。点击节点可以重启。";
+    OverviewSuspected: "{0} is taken for dead.", "{0} 被当成了已宕机。";
+    OverviewSuspectedMore: "It is up, but gets no tasks until the leader hears from it again.", "它其实在运行，但领导者再次收到它的消息之前，不会给它任务。";
     OverviewUnnoticedMore: "The leader keeps giving it tasks until it notices the silence.", "领导者发现它失联之前，仍会把任务交给它。";
     OverviewNoticedMore: "The leader has noticed, and gives its tasks to others. Click it to restart it.", "领导者已经发现，改把任务交给别的节点。点击它可以重启。";
     OverviewNoWorker: "Every worker is down.", "工作节点全部宕机。";

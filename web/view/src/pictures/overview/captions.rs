@@ -22,6 +22,10 @@ pub fn caption(frame: &Frame, lang: Lang) -> StageCaption {
     if view.over {
         return say(Text::OverviewOver, &[], Text::OverviewOverMore);
     }
+    let down: Vec<_> = view.workers.iter().filter(|it| it.health == Health::Crashed).collect();
+    if !down.is_empty() && down.len() == view.workers.len() {
+        return say(Text::OverviewNoWorker, &[], Text::OverviewNoWorkerMore);
+    }
     let Some(leader) = frame.effective_leader() else {
         return if !can_elect(view) {
             say(Text::OverviewNoMajority, &[], Text::OverviewNoMajorityMore)
@@ -32,9 +36,8 @@ pub fn caption(frame: &Frame, lang: Lang) -> StageCaption {
         };
     };
 
-    let down: Vec<_> = view.workers.iter().filter(|it| it.health == Health::Crashed).collect();
-    if !down.is_empty() && down.len() == view.workers.len() {
-        return say(Text::OverviewNoWorker, &[], Text::OverviewNoWorkerMore);
+    if let Some(worker) = view.workers.iter().find(|it| it.suspected && it.health == Health::Up) {
+        return say(Text::OverviewSuspected, &[&worker.name], Text::OverviewSuspectedMore);
     }
     if is_leader_news(frame) {
         let term = leader.replica.current_term.0.to_string();
@@ -45,9 +48,16 @@ pub fn caption(frame: &Frame, lang: Lang) -> StageCaption {
             if worker.suspected { Text::OverviewNoticedMore } else { Text::OverviewUnnoticedMore };
         return say(Text::OverviewDown, &[&worker.name], detail);
     }
-    match view.control.iter().find(|node| node.health == Health::Crashed) {
-        Some(node) => say(Text::OverviewDown, &[&node.name], Text::OverviewNodeDownMore),
-        None => say(Text::OverviewLive, &[], Text::OverviewLiveMore),
+
+    let crashed = view.control.iter().filter(|node| node.health == Health::Crashed);
+    let names: Vec<_> = crashed.map(|node| node.name.clone()).collect();
+    match &names[..] {
+        [] => say(Text::OverviewLive, &[], Text::OverviewLiveMore),
+        [name] => say(Text::OverviewDown, &[name], Text::OverviewNodeDownMore),
+        _ => {
+            let names = lang.join_with_and(&names);
+            say(Text::OverviewNodesDown, &[&names], Text::OverviewNodesDownMore)
+        }
     }
 }
 

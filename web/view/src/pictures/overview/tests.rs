@@ -124,12 +124,27 @@ fn check_sentence(sentence: &str, frame: &Frame) -> Result<(), String> {
 
     let is_true = match &sentence[name.len()..] {
         " is a live run." => is_led && up.len() == 5 && down.is_empty(),
-        " cluster has lost its leader." => up.len() >= 3 && leader.is_none_or(|it| it.stale),
+        // The second sentence says that the workers go on.
+        " cluster has lost its leader." => {
+            up.len() >= 3 && leader.is_none_or(|it| it.stale) && down.len() < 3
+        }
+        " is taken for dead." => {
+            let is_named = |worker: &&WorkerView| &*worker.name == name;
+            view.workers
+                .iter()
+                .find(is_named)
+                .is_some_and(|it| it.suspected && it.health == Health::Up)
+        }
+        rest if rest.ends_with(" are down.") => {
+            is_led && up.len() == 3 && up.iter().all(|node| !sentence.contains(&node.name))
+        }
         " nodes have no majority." => up.len() < 3,
         " worker is down." => down.len() == 3,
         " is down." => {
             let is_node = name.starts_with('n') && up.iter().all(|node| node.name != name);
-            is_led && (is_node && down.is_empty() || down.iter().any(|it| &*it.name == name))
+            is_led
+                && (is_node && up.len() == 4 && down.is_empty()
+                    || down.iter().any(|it| &*it.name == name))
         }
         _ => leader.is_some_and(|it| {
             is_led && sentence == format!("{} leads in term {}.", it.name, it.replica.current_term)
