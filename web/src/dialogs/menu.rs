@@ -85,12 +85,13 @@ pub fn menu_button(scene: &Scene) -> Html {
     }
 }
 
-/// Renders the button that offers the ways to share. A mode that hides the run has only its link.
+/// Renders the button that offers the ways to share. A mode that hides the run has only its link,
+/// but a table of jobs is a run too.
 pub fn share_button(scene: &Scene, test_id: &'static str) -> Html {
-    let command =
-        if scene.ui.mode.hides_run { Command::Share } else { Command::ToggleDialog(Dialog::Share) };
+    let has_only_link = scene.ui.mode.hides_run && scene.ui.mode.key != "jobs";
+    let command = if has_only_link { Command::Share } else { Command::ToggleDialog(Dialog::Share) };
     html! {
-        <button class="plain" data-testid={test_id} aria-haspopup={(!scene.ui.mode.hides_run).then_some("dialog")} onclick={close_and_send(scene, command)}>
+        <button class="plain" data-testid={test_id} aria-haspopup={(!has_only_link).then_some("dialog")} onclick={close_and_send(scene, command)}>
             { icon("share") }<span>{ scene.translate(Text::Share) }</span>
         </button>
     }

@@ -165,8 +165,13 @@ impl Mode for StoryState {
             Command::Record(RecorderRequest::Open) if self.reading.is_some() => {
                 return Response::Pass;
             }
+            Command::ApplyInput(input) => {
+                if let Some(reading) = &mut self.reading {
+                    reading.prepare_for_input(input, &mut common.player);
+                }
+                return Response::Pass;
+            }
             Command::OpenStory(_)
-            | Command::ApplyInput(_)
             | Command::SendTask
             | Command::Picture(_)
             | Command::Present(_)

@@ -94,7 +94,7 @@ fn headline_with(scene: &Scene, on_select: Option<&Callback<ClickAction>>) -> Ht
     };
     html! {
         <div class="system-headline">
-            <p data-testid="lead">{ sentence.to_owned() }</p>
+            <p data-testid="lead">{ scene.extras.replay_headline(scene, sentence.to_owned()) }</p>
             <ol data-testid="chain">
                 { for diagnosis.chain.iter().map(step) }
                 if let Some(symptom) = &diagnosis.symptom { <li class="symptom">{ symptom.get(lang).to_owned() }</li> }

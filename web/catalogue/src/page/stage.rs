@@ -90,6 +90,8 @@ texts! {
     ReplayCut: "the network is about to be cut.", "网络即将被切断。";
     ReplayWork: "new work is about to arrive.", "新任务即将到达。";
     ReplayPolicy: "a policy is about to change.", "策略即将更换。";
+    ReplayWorkers: "the number of workers is about to change.", "工作节点的数量即将改变。";
+    ReplayLoad: "the load is about to change.", "负载即将改变。";
     ReplayOther: "somebody is about to change this run.", "有人即将改动这次运行。";
 
     // The current status.

@@ -13,7 +13,7 @@ use std::mem::discriminant;
 use std::rc::Rc;
 use switchyard_api::clock::{Duration, Time};
 use switchyard_api::ids::Seq;
-use switchyard_api::scenario::Step;
+use switchyard_api::scenario::{Input, Step};
 use switchyard_text::selected_language;
 
 /// The simulated time for which a branch is searched for the next step.
@@ -254,6 +254,16 @@ impl Reading {
         }
         if self.progress != Progress::Stranded && !self.is_at_end() {
             self.go(player, limits);
+        }
+    }
+
+    /// Skips the motion that is under way if its sentence asks for an input of the kind of `input`,
+    /// which the reader is about to make. The input then counts as the answer.
+    pub fn prepare_for_input(&mut self, input: &Input, player: &mut Player) {
+        let ask = self.told().and_then(|(step, _)| step.ask.as_ref());
+        let is_invited = ask.is_some_and(|ask| discriminant(ask) == discriminant(input));
+        if self.progress == Progress::Playing && is_invited {
+            self.arrive(player);
         }
     }
 

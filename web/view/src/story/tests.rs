@@ -281,6 +281,20 @@ fn making_the_asked_input_leads_on() {
 }
 
 #[test]
+fn the_asked_input_also_leads_on_while_its_sentence_is_still_in_motion() {
+    let story = builtin(OPENING_STORY);
+    let asking_index = story.steps.iter().position(|step| step.ask.is_some()).unwrap();
+    let mut reader = Reader::new(story);
+    reader.reading.skip_to(asking_index, &mut reader.player, JUMP);
+    reader.reading.next(&mut reader.player, PLAY);
+    assert_eq!(reader.reading.progress(), Progress::Playing);
+
+    reader.reading.prepare_for_input(&Input::Crash("n1".to_owned()), &mut reader.player);
+    reader.crash("n1");
+    assert!(reader.reading.is_at_end() && !reader.reading.has_left_story());
+}
+
+#[test]
 fn an_exact_story_follows_no_branch() {
     let mut reader = Reader::new(builtin("figure-8"));
     reader.crash("n4");

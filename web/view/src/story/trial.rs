@@ -1,4 +1,4 @@
-//! The thing that a built-in story invites the reader to try at its end. The `button` of the last
+//! The trial to which a built-in story invites the reader at its end. The `button` of the last
 //! step names it.
 
 use super::SCHEDULING_STORY;

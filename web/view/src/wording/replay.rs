@@ -3,7 +3,7 @@
 use super::headline::target_name;
 use crate::frame::{Frame, ReplayPhase};
 use crate::text::{Lang, Text};
-use switchyard_api::scenario::Input;
+use switchyard_api::scenario::{Input, Intervention};
 
 /// Returns the headline of `frame`, whose usual one is `plain`. A replay says that it is one, and
 /// announces its first input.
@@ -25,6 +25,10 @@ fn announce(lang: Lang, input: &Input) -> String {
         Input::Slow(slow) => (Text::ReplaySpeed, slow.node.as_str()),
         Input::Partition(_) | Input::Cut(_) | Input::Isolate(_) => (Text::ReplayCut, ""),
         Input::Submit(_) | Input::Write(_) => (Text::ReplayWork, ""),
+        Input::AddNode(_) | Input::Drain(_) | Input::Uncordon(_) => (Text::ReplayWorkers, ""),
+        _ if matches!(input.intervention(), Some(Intervention::SetLoad { .. })) => {
+            (Text::ReplayLoad, "")
+        }
         _ if input.sets_policy() => (Text::ReplayPolicy, ""),
         _ => (Text::ReplayOther, ""),
     };
