@@ -54,8 +54,9 @@ impl Progress {
     }
 
     /// Returns the index of the level that follows the one at `index`. After the last, that is the
-    /// first without a score.
+    /// first without a score. None follows once all have one.
     pub fn next_level(&self, index: usize, storage: &Storage) -> Option<usize> {
-        if index + 1 < self.levels.len() { Some(index + 1) } else { self.first_unsolved(storage) }
+        let first_unsolved = self.first_unsolved(storage)?;
+        Some(if index + 1 < self.levels.len() { index + 1 } else { first_unsolved })
     }
 }

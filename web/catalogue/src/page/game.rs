@@ -39,6 +39,8 @@ texts! {
     GameNoMovesLeft: "You have used all {0} moves. Undo, or start over.", "{0} 步已经用完。请撤销或重新开始。";
     GameOver: "The level is over. Undo, or start over.", "本关已经结束。请撤销或重新开始。";
     GameUnavailable: "This is not available in a level.", "关卡中不能这样做。";
+    GameClickFollower: "Click a follower to time it out.", "点击跟随者，让它超时。";
+    GameTapFollower: "Tap a follower to time it out.", "轻点跟随者，让它超时。";
     GameClickNode: "Click a node to make a move.", "点击节点即可操作。";
     GameTapNode: "Tap a node to make a move.", "轻点节点即可操作。";
     GameDrawLine: "Or draw a line to split the ring, or select a wire to cut it.", "也可以画线制造分区，或点击连线把它剪断。";

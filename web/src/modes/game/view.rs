@@ -59,8 +59,14 @@ fn narration(scene: &Scene, state: &GameState) -> Html {
         Outcome::OutOfTime => [sentence(Text::GameOutOfTime), String::new(), String::new()],
         Outcome::Open if state.game.has_begun() => Default::default(),
         Outcome::Open => {
-            let click =
-                if browser::is_touch_device() { Text::GameTapNode } else { Text::GameClickNode };
+            // Without crashes, a leader's card has no move.
+            let may_crash = picture_offers(&scene.frame, &scene.ui, "crash");
+            let click = match (may_crash, browser::is_touch_device()) {
+                (true, true) => Text::GameTapNode,
+                (true, false) => Text::GameClickNode,
+                (false, true) => Text::GameTapFollower,
+                (false, false) => Text::GameClickFollower,
+            };
             let may_draw = picture_offers(&scene.frame, &scene.ui, "partition");
             let draw = if may_draw { sentence(Text::GameDrawLine) } else { String::new() };
             let notes = special_rule(scene).into_iter().chain([Text::GameDashedEntries]);

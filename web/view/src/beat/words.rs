@@ -175,7 +175,10 @@ pub fn describe_options(play: &Play, lang: Lang) -> String {
     let mut sentences = vec![fill_text(lang, Text::BeatOptions, &[&decision.at, &score, &options])];
 
     for (index, task) in level.tasks.iter().enumerate() {
-        let earlier: Vec<_> = task.after.iter().map(|it| level.tasks[*it].name.clone()).collect();
+        let is_open =
+            |it: &&usize| play.schedule().end_of(**it).is_none_or(|end| end > decision.at);
+        let open = task.after.iter().filter(is_open);
+        let earlier: Vec<_> = open.map(|it| level.tasks[*it].name.clone()).collect();
         if task.arrival > decision.at {
             sentences.push(fill_text(
                 lang,

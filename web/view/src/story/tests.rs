@@ -225,7 +225,7 @@ fn the_example_in_the_guide_plays_to_its_end() {
     let (file, _) = chapter.split_once("```yaml\n").unwrap().1.split_once("```").unwrap();
     let mut reader = Reader::new(Story::parse(file).unwrap());
     reader.next();
-    assert!(reader.sentence().ends_with(" has taken over."));
+    assert!(reader.sentence().ends_with(" takes over."));
 }
 
 #[test]

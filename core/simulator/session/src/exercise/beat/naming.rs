@@ -53,19 +53,16 @@ impl Play<'_> {
         }
     }
 
-    /// Returns those of the moves with these `indices` after which the scheduler would reach a better
-    /// score than without them.
+    /// Returns the moves with these `indices`, up to the last after which the scheduler would reach a
+    /// better score than without it. The earlier ones have prepared that move.
     pub fn moves_that_help(&self, indices: &[usize]) -> Vec<usize> {
         let score_after = |count: usize| {
             let end = self.first_moves(count).continued_by_scheduler();
             let is_starved = end.level().starved_task(end.schedule(), end.now()).is_some();
             if is_starved { u32::MAX } else { end.score() }
         };
-        indices
-            .iter()
-            .copied()
-            .filter(|index| score_after(index + 1) < score_after(*index))
-            .collect()
+        let last = indices.iter().rposition(|index| score_after(index + 1) < score_after(*index));
+        indices[..last.map_or(0, |position| position + 1)].to_vec()
     }
 
     /// Plays on to the end with moves that follow the scheduler.

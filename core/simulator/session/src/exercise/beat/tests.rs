@@ -267,9 +267,12 @@ fn only_the_code_of_a_play_that_matches_the_scheduler_is_valid() {
 }
 
 #[test]
-fn only_a_departure_that_improves_on_the_scheduler_helps() {
+fn a_departure_helps_if_it_or_a_later_one_improves_on_the_scheduler() {
     // The last move of the first play makes H wait longer, and that of the second changes nothing.
-    for (index, moves, expected) in [(5, "12312223", [3]), (4, "EBGHADF", [5])] {
+    // In the third, C gains nothing until E follows.
+    let plays: [(_, _, &[usize]); 3] =
+        [(5, "12312223", &[3]), (4, "EBGHADF", &[5]), (8, "ACEBFG", &[1, 2])];
+    for (index, moves, expected) in plays {
         let play = Play::from_text(&levels()[index], moves).unwrap();
         let departures = play.departures_from(&play.level().scheduler);
         assert_eq!((departures.len(), play.moves_that_help(&departures)), (2, expected.to_vec()));
