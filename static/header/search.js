@@ -25,6 +25,8 @@ const HITS_MAX = 20;
 const LEADING_MAX = 6;
 /** The words of a wish, such as "see why my tasks starve", that do not name its subject. */
 const FILLERS = new Set("a an and are can do does for how i in is me my of on see show the to want what when why with".split(" "));
+/** The words of a Chinese question, which has no spaces. The parts between them name its subject. */
+const CHINESE_FILLERS = /为什么会?|为何|会不会|是不是|有没有|怎么样?|怎样|如何|什么是|是什么|我想|我的|[吗呢，。]/g;
 /** The endings in which the forms of an English word differ, the longest first. */
 const ENDINGS = "ation|ing|es|ed|e|s";
 const STYLE = `
@@ -51,9 +53,9 @@ const languageOf = (/** @type {string} */ tag) => /** @type {Language} */ (tag.s
  * @param {string} query
  */
 function wordsOf(query) {
-  const words = query.toLowerCase().split(/[\s?？]+/).filter(Boolean).slice(0, 12);
-  const subjects = words.filter((word) => !FILLERS.has(word));
-  return subjects.length ? subjects : words;
+  const split = (/** @type {string} */ text) => text.toLowerCase().split(/[\s?？]+/).filter(Boolean).slice(0, 12);
+  const subjects = split(query.replace(CHINESE_FILLERS, " ")).filter((word) => !FILLERS.has(word));
+  return subjects.length ? subjects : split(query);
 }
 
 /** @type {Map<string, Promise<any>>} */

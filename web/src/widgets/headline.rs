@@ -26,7 +26,7 @@ pub fn headline_row(scene: &Scene, text: Html, buttons: Html) -> Html {
         scene.ui.base_builtin_index().is_some_and(|index| !library::is_introduction(index));
     // Each child keeps its position, so that Yew does not re-create the knob during a drag.
     html! {
-        <div class="lead">
+        <div class="lead" data-replay={scene.frame.replay.is_some().then_some("")}>
             { text }
             { buttons }
             { scene.extras.knob(scene) }

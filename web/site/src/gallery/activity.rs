@@ -5,7 +5,8 @@ use crate::book::{language_folder, read_static};
 use anyhow::{Context as _, Error, Result};
 use serde_json::{Value, json};
 use switchyard_api::builtin::ALL_TITLES;
-use switchyard_api::exercise::{BRIEFS, ExerciseFile};
+use switchyard_api::exercise::{BRIEFS, ExerciseFile, beat};
+use switchyard_view::beat::rival_name;
 use switchyard_view::story::{self, OPENING_STORY, SCHEDULING_STORY, Story};
 use switchyard_view::text::{Lang, scenario_title};
 
@@ -190,6 +191,7 @@ impl Activity {
         for key in story::builtin_keys() {
             all.push(Self::from_story(key, lang)?);
         }
+        all.append(&mut Self::scheduling_levels(lang));
         all.append(&mut Self::briefs(lang)?);
         Ok(all)
     }
@@ -209,6 +211,21 @@ impl Activity {
             description: first_step.say.translate(lang.tag()).to_owned(),
             keywords: format!("story, stories, watch, 故事, 讲解, {key}, {subject}"),
         })
+    }
+
+    /// Returns the levels of the game of scheduling. Each is found by the policy that it shows to fail.
+    fn scheduling_levels(lang: Lang) -> Vec<Self> {
+        let mut levels = Vec::new();
+        for (number, level) in (1..).zip(beat::levels()) {
+            levels.push(Self {
+                url: format!("play/#schedule={number}"),
+                title: level.texts.title.translate(lang.tag()).to_owned(),
+                kind: lang.pick("Game", "游戏"),
+                description: level.texts.task.translate(lang.tag()).to_owned(),
+                keywords: rival_name(&level.naive, lang).to_owned(),
+            });
+        }
+        levels
     }
 
     /// Returns the design briefs, from easy to hard.
