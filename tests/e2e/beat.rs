@@ -82,7 +82,7 @@ async fn keys_and_a_finger_earn_three_stars() -> Result<()> {
         // The clicked button goes away, and the keys still reach the game.
         page.load("play/#schedule=1").await?;
         page.click("option-3").await?;
-        page.expect_focus("stage").await?;
+        page.wait_for_js("the focus", "document.activeElement.id === 'stage'").await?;
         page.type_text("e").await?;
         page.expect_text("game-words", &["E runs from 1 s to 3 s"]).await?;
 

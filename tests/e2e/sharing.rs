@@ -53,7 +53,9 @@ pub async fn displayed_fingerprint(page: &Page) -> Result<String> {
 pub async fn copy_share_link(page: &Page) -> Result<String> {
     let permissions = json!({ "permissions": ["clipboardReadWrite", "clipboardSanitizedWrite"] });
     page.devtools_command("Browser.grantPermissions", permissions).await?;
-    page.click("copy-link").await?;
+    // A mode that hides the run has only its link, which the button copies at once.
+    let has_choices = page.attribute("share", "aria-haspopup").await?.is_some();
+    page.click(if has_choices { "copy-link" } else { "share" }).await?;
     page.expect_text("note", &["Link copied"]).await?;
     let read = "const done = arguments[0]; navigator.clipboard.readText().then(done, (error) => done(String(error)))";
     let text = page.client.execute_async(read, Vec::new()).await?;

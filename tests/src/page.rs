@@ -463,7 +463,9 @@ impl Page {
     pub async fn current_link(&self) -> Result<Link> {
         self.wait_for("the address to be about this moment", async || {
             let address = self.client.current_url().await?;
-            let Ok(link) = link::decode(address.as_str()) else { return Ok(None) };
+            let Ok(link::RunLink { link, .. }) = link::RunLink::decode(address.as_str()) else {
+                return Ok(None);
+            };
             let shown = self.snapshot().await?.seconds();
             Ok(((shown * 1e3).round() as u64 == link.at.0 / 1_000).then_some(link))
         })
