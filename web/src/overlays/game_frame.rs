@@ -124,7 +124,7 @@ impl Levels {
 
         self.shows_list.then(|| {
             html! {
-                <section class="game-list" data-testid="game-list" aria-labelledby="game-list">
+                <section class="game-list" id="stage" data-testid="game-list" aria-labelledby="game-list" tabindex="-1">
                     <h3 id="game-list" tabindex="-1">{ heading }</h3>
                     <ol>{ for self.entries.iter().enumerate().map(item) }</ol>
                     <div>

@@ -234,7 +234,10 @@ impl Disc<'_> {
             Role::Follower => [Colour::Text, Colour::MutedText],
             _ => [Colour::Text; 2],
         };
-        let has_term = radius >= 17.0 && self.canvas.interaction.shows(Parts::TERMS);
+        // In a plain picture, the colour of a follower's rim is enough to tell its term.
+        let interaction = self.canvas.interaction;
+        let is_plain_follower = interaction.is_plain && node.replica.role == Role::Follower;
+        let has_term = radius >= 17.0 && interaction.shows(Parts::TERMS) && !is_plain_follower;
         let size = (0.55 * radius)
             .min(2.8 * radius / node.name.chars().count() as f64)
             .clamp(11.0, 18.0)
