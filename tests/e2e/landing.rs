@@ -45,7 +45,7 @@ async fn landing_page_is_readable_without_javascript() -> Result<()> {
             let count = content.chars().filter(|ch| ch.is_alphanumeric()).count();
             ensure!(count > 600, "{path:?} has {count} letters");
             let count_static_pictures =
-                "return [...document.querySelectorAll('main svg')].filter(one => one.checkVisibility()).length";
+                "return [...document.querySelectorAll('main svg:not(.ways *)')].filter(one => one.checkVisibility()).length";
             ensure!(page.evaluate::<usize>(count_static_pictures, Vec::new()).await? == 1 + 4 + 12, "the pictures of {path:?} are seen");
             let buttons = "return [...document.querySelectorAll('button')].filter(one => one.checkVisibility({ visibilityProperty: true })).length";
             ensure!(page.evaluate::<usize>(buttons, Vec::new()).await? == 0, "nothing is there that needs a script");

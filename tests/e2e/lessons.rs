@@ -221,11 +221,11 @@ async fn first_figure_autoplays_unless_motion_is_reduced() -> Result<()> {
     with_page("lesson_opens", async |page| {
         page.install_virtual_clock(100).await?;
         set_preferences(page, "light", "reduce").await?;
-        open(page, "en/shortest.html").await?;
+        open(page, "en/queues.html").await?;
         ensure!(!starts_after_scrolling(page, 0.2).await?, "motion is reduced");
         set_preferences(page, "light", "no-preference").await?;
         page.set_viewport(1366, 400).await?;
-        open(page, "zh/shortest.html").await?;
+        open(page, "zh/queues.html").await?;
         ensure!(!starts_after_scrolling(page, 0.8).await?, "the text before it is being read");
         ensure!(starts_after_scrolling(page, 0.2).await?);
         let plays = format!("{FIRST_FIGURE_PRELUDE} return inner?.querySelector('.page')?.dataset.playing === 'true'");

@@ -54,7 +54,7 @@ pub async fn copy_share_link(page: &Page) -> Result<String> {
     let permissions = json!({ "permissions": ["clipboardReadWrite", "clipboardSanitizedWrite"] });
     page.devtools_command("Browser.grantPermissions", permissions).await?;
     // A mode that hides the run has only its link, which the button copies at once.
-    let has_choices = page.attribute("share", "aria-haspopup").await?.is_some();
+    let has_choices = page.attribute("[data-testid=share]", "aria-haspopup").await?.is_some();
     page.click(if has_choices { "copy-link" } else { "share" }).await?;
     page.expect_text("note", &["Link copied"]).await?;
     let read = "const done = arguments[0]; navigator.clipboard.readText().then(done, (error) => done(String(error)))";
