@@ -65,7 +65,8 @@ pub(super) fn page(scene: &Scene, mode: Option<&dyn Mode>, frontend: &dyn Fronte
             if !ui.mode.hides_notes { { broken_rule_notice(scene) }{ halt_notice(scene) }{ notes::bar(scene) } }
             { storage_notice(scene) }
             if embed.is_none() { { top_bar(scene) } }
-            <main class="parts">
+            // A name tells a figure's landmark from that of the page around it.
+            <main class="parts" aria-label={embed.is_some().then(|| scene.translate(Text::Stage))}>
                 if embed.is_some() { { figure::heading(scene) } }
                 { content }
             </main>
