@@ -8,7 +8,8 @@ use crate::harness::{Page, with_page};
 use crate::palette::run_command;
 use crate::resilience::expect_accessible;
 
-const ENTRIES: &str = "Undo, Redo, Compare, Edit, Open, Teach, Settings, All commands, Help";
+const ENTRIES: &str = "Undo, Redo, Saved runs, Open a file, Edit the scenario, Compare, \
+    Build or write, Teach, Settings, All commands, Help";
 
 /// Returns the labels of the visible controls of the open menu.
 async fn visible_controls(page: &Page) -> Result<String> {

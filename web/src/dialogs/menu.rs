@@ -1,6 +1,6 @@
 //! The menus: that of the playground, that of an embedded figure, and the ways to share a run.
 //!
-//! The playground's menu has eight entries, and leaves all other actions to the palette. Above them
+//! The playground's menu has nine rows, and leaves all other actions to the palette. Above them
 //! it repeats the controls for which a small screen has no room elsewhere.
 
 use crate::state::action::ActionContext;
@@ -18,8 +18,7 @@ use yew::{Callback, Html, html};
 type Entry = (&'static str, &'static str);
 
 const COMPARE: &[Entry] = &[("race", "open-race"), ("protocols", "open-protocols")];
-const EDIT: &[Entry] = &[("edit", "edit"), ("build", "open-builder"), ("write", "write")];
-const OPEN: &[Entry] = &[("open", "browse"), ("saved", "saved")];
+const BUILD: &[Entry] = &[("build", "open-builder"), ("write", "write")];
 const TEACH: &[Entry] = &[("present", "present"), ("record", "record"), ("make", "make")];
 const SHARE: &[Entry] = &[("share", "copy-link"), ("export", "export"), ("embed", "embed")];
 const PLAYBACK: &[Entry] = &[
@@ -48,10 +47,15 @@ pub fn menu_dialog(scene: &Scene) -> Html {
                 </div>
                 { stage_row(scene) }
                 <div class="menu">
-                    <div class="menu-history">{ entries(scene, &[("undo", "undo"), ("redo", "redo")]) }</div>
+                    <div class="menu-pair">{ entries(scene, &[("undo", "undo"), ("redo", "redo")]) }</div>
+                    // The user's saved runs and drafts are never folded away.
+                    <div class="menu-pair">
+                        { entry(scene, ("saved", "saved"), Some(Text::SavedRuns)) }
+                        { entry(scene, ("open", "browse"), None) }
+                    </div>
+                    { entry(scene, ("edit", "edit"), None) }
                     { group(scene, "race", Text::MenuCompare, entries(scene, COMPARE)) }
-                    { group(scene, "edit", Text::Edit, entries(scene, EDIT)) }
-                    { group(scene, "open", Text::Open, entries(scene, OPEN)) }
+                    { group(scene, "build", Text::MenuBuild, entries(scene, BUILD)) }
                     { group(scene, "present", Text::MenuTeach, entries(scene, TEACH)) }
                     { group(scene, "settings", Text::MenuSettings, settings(scene)) }
                     { entry(scene, ("palette", "open-palette"), Some(Text::MenuAllCommands)) }

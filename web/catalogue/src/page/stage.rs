@@ -73,6 +73,7 @@ texts! {
     MoreDetail: "Look closer", "查看细节";
     LessDetail: "Less detail", "收起细节";
     Menu: "Menu", "菜单";
+    MenuBuild: "Build or write", "搭建与编写";
     MenuCompare: "Compare", "比较";
     MenuTeach: "Teach", "教学";
     MenuSettings: "Settings", "设置";
