@@ -24,7 +24,7 @@ pub async fn wait_in_figure(page: &Page, selector: &str) -> Result<()> {
         .map(drop)
 }
 
-async fn emulate_media(page: &Page, features: &[(&str, &str)]) -> Result<()> {
+pub async fn emulate_media(page: &Page, features: &[(&str, &str)]) -> Result<()> {
     let features: Vec<_> =
         features.iter().map(|(name, value)| json!({ "name": name, "value": value })).collect();
     page.devtools_command("Emulation.setEmulatedMedia", json!({ "features": features }))

@@ -6,6 +6,7 @@ use switchyard::clock::Time;
 
 use crate::accessibility::{axe_source, check_accessibility};
 use crate::harness::{Page, with_page};
+use crate::landing::emulate_media;
 use crate::sharing::copy_share_link;
 
 /// Waits until the card of the waits compares the run with a ghost, and returns its text.
@@ -42,6 +43,8 @@ async fn the_controls_are_inputs_that_a_link_carries_with_the_ghost() -> Result<
 
         let other = page.open_another_browser().await?;
         other.simulate_first_visit().await?;
+        // Without motion the link waits at its moment. A replay would play on beyond it.
+        emulate_media(&other, &[("prefers-reduced-motion", "reduce")]).await?;
         other.client.goto(&link).await?;
         other
             .wait_for("the same moment", async || {
