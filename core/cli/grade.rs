@@ -73,6 +73,9 @@ pub struct Options {
     /// The number of random walks that each stage must pass [default: 3000]
     #[arg(long, value_name = "COUNT", value_parser = clap::value_parser!(u32).range(1..), help_heading = "Raft challenges")]
     walks: Option<u32>,
+    /// Leave out the rules that only cost time, such as when to restart the election timer
+    #[arg(long, help_heading = "Raft challenges")]
+    no_speed_rules: bool,
     /// Also grade programs in other languages than JavaScript. They run with your permissions, and
     /// not in a sandbox
     #[arg(long, help_heading = "Raft challenges")]
@@ -227,6 +230,7 @@ fn report(options: &Options, sources: &[String]) -> Result<Report> {
         let grader = raft::RaftGrader {
             last_stage,
             walks: options.walks.unwrap_or(switchyard_own_raft::WALKS_PER_TEST),
+            checks_speed: !options.no_speed_rules,
             runs_programs: options.run_programs,
             has_links: options.format != Format::Text,
             site: options.site.as_deref(),
@@ -234,8 +238,10 @@ fn report(options: &Options, sources: &[String]) -> Result<Report> {
         };
         return Ok(grade_with(&options.exercise, None, &grader));
     }
-    if options.walks.is_some() || options.run_programs {
-        refuse_flag("--walks and --run-programs are only for raft, and for raft-1 to raft-3");
+    if options.walks.is_some() || options.no_speed_rules || options.run_programs {
+        refuse_flag(
+            "--walks, --no-speed-rules and --run-programs are only for raft, and for raft-1 to raft-3",
+        );
     }
 
     // In a puzzle, the student configures an experiment with a few choices.

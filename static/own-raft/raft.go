@@ -95,6 +95,7 @@ func onCommand(node *Node, command int) {
 // What the current handler has done. Each value is encoded at once, so later changes do not reach it.
 var (
 	effects   []json.RawMessage
+	printed   []string
 	lastSaved json.RawMessage
 )
 
@@ -115,7 +116,9 @@ func save(value Saved) {
 }
 
 func logf(format string, values ...any) {
-	addEffect("log", fmt.Sprintf(format, values...))
+	text := fmt.Sprintf(format, values...)
+	printed = append(printed, text)
+	addEffect("log", text)
 }
 
 func addEffect(parts ...any) {
@@ -157,16 +160,18 @@ func decode[T any](text []byte) T {
 
 // answer calls the handler that the request names, and returns [node, saved, effects].
 func answer(line []byte) (result json.RawMessage) {
+	var node *Node
 	defer func() {
 		if cause := recover(); cause != nil {
-			result = encode(map[string]any{"error": fmt.Sprint("panic: ", cause), "line": panicLine()})
+			result = describePanic(cause, node)
 		}
 	}()
 
 	effects = []json.RawMessage{}
+	printed = []string{}
 	lastSaved = nil
 	request := decode[[]json.RawMessage](line)
-	node := decode[*Node](request[1])
+	node = decode[*Node](request[1])
 	switch decode[string](request[0]) {
 	case "start":
 		start(node, decode[*Saved](request[2]))
@@ -180,17 +185,31 @@ func answer(line []byte) (result json.RawMessage) {
 	return encode([]any{node, lastSaved, effects})
 }
 
-// panicLine returns the innermost line of your own code on the stack, or nil.
-func panicLine() any {
+// describePanic returns the answer for a handler that has failed.
+func describePanic(cause any, node *Node) json.RawMessage {
+	fields := map[string]any{"error": fmt.Sprint("panic: ", cause), "console": printed}
+	if lines := ownLines(); len(lines) > 0 {
+		fields["line"] = lines[0]
+		fields["callers"] = lines[1:]
+	}
+	if state, err := json.Marshal(node); err == nil {
+		fields["node"] = string(state)
+	}
+	return encode(fields)
+}
+
+// ownLines returns the lines of your own code on the stack, the innermost first.
+func ownLines() []int {
 	address := reflect.ValueOf(send).Pointer()
 	ownFile, firstHostLine := runtime.FuncForPC(address).FileLine(address)
+	lines := []int{}
 	for depth := 0; ; depth++ {
 		_, file, line, ok := runtime.Caller(depth)
 		if !ok {
-			return nil
+			return lines
 		}
 		if file == ownFile && line < firstHostLine {
-			return line
+			lines = append(lines, line)
 		}
 	}
 }

@@ -25,6 +25,8 @@ type SharedResults = Arc<OnceLock<Result<Vec<TestResult>, String>>>;
 pub struct RaftGrader<'a> {
     pub last_stage: Stage,
     pub walks: u32,
+    /// Whether a rule that only costs time can fail a stage.
+    pub checks_speed: bool,
     /// Whether programs in other languages are run, which no sandbox confines.
     pub runs_programs: bool,
     /// Whether the output has room for links, which are several kilobytes long.
@@ -71,24 +73,32 @@ impl RaftGrader<'_> {
         Ok(GradedWork::from_results(results))
     }
 
-    /// Tests the stages in order, up to the first that is not passed.
+    /// Tests the stages from the last one down, until one is passed. A stage includes the steps and
+    /// the rules of those before it, so correct code needs a single test.
     fn test_stages(&self, code: &Code) -> Result<Vec<TestResult>> {
-        let mut results = Vec::new();
-        let mut failed_stage = None;
-        for &stage in self.stages() {
-            if let Some(number) = failed_stage {
-                results
-                    .push(TestResult::skipped(format!("Not tested, since stage {number} failed.")));
-                continue;
-            }
-
+        let mut passed = None;
+        let mut failed = None;
+        for &stage in self.stages().iter().rev() {
             let result = self
                 .test_stage(code, stage)
                 .with_context(|| format!("stage {} has no verdict", stage.number()))?;
-            if !result.has_passed() {
-                failed_stage = Some(stage.number());
+            if result.has_passed() {
+                passed = Some((stage.number(), result));
+                break;
             }
+            failed = Some((stage.number(), result));
+        }
+
+        let mut results = Vec::new();
+        if let Some((number, result)) = passed {
+            let message = format!("Stage {number} is passed, and includes this one.");
+            results.resize_with(number - 1, || TestResult::passed(message.clone()));
             results.push(result);
+        }
+        if let Some((number, result)) = failed {
+            let message = format!("Not tested, since stage {number} failed.");
+            results.push(result);
+            results.resize_with(self.stages().len(), || TestResult::skipped(message.clone()));
         }
         Ok(results)
     }
@@ -101,9 +111,9 @@ impl RaftGrader<'_> {
             walks: self.walks,
             call_limit: CALL_LIMIT,
             memory_bytes: memory::limit().0,
-            finds_consequence: false,
+            checks_speed: self.checks_speed,
         };
-        let report = Check::start(job)?.report(&mut |_| {})?;
+        let report = Check::new(job).report(&mut |_, _| {})?;
         if report.outcome == Outcome::Passed {
             return Ok(TestResult::passed(report.sentence));
         }

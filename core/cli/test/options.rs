@@ -145,6 +145,9 @@ pub struct Options {
     /// The number of random walks that a stage must pass [default: 3000]
     #[arg(long, value_name = "COUNT", value_parser = clap::value_parser!(u32).range(1..), help_heading = "Raft challenges")]
     pub walks: Option<u32>,
+    /// Leave out the rules that only cost time, such as when to restart the election timer
+    #[arg(long, help_heading = "Raft challenges")]
+    pub no_speed_rules: bool,
     /// The address at which the site is hosted. The link to a failing run begins with it
     #[arg(long, value_name = "URL", help_heading = "Raft challenges")]
     pub site: Option<String>,
@@ -179,6 +182,10 @@ impl Options {
     /// Returns the tests that must pass: those of `--challenge`, or else a single test.
     pub fn tests(&self) -> Result<Vec<TestSettings>> {
         ensure!(self.walks.is_none(), "--walks is only for the challenges raft-1 to raft-3");
+        ensure!(
+            !self.no_speed_rules,
+            "--no-speed-rules is only for the challenges raft-1 to raft-3"
+        );
 
         let mut tests = match self.challenge {
             Some(AnyChallenge::GossipGlomers(challenge)) => challenge.tests(),

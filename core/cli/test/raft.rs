@@ -4,14 +4,15 @@
 //! | module | purpose |
 //! | --- | --- |
 //! | `flags` | refuses the flags that have no effect on these challenges |
-//! | `check` | starts the child process that checks one stage, and reads its reports |
-//! | `child`, `limits` | that process, which runs the checker and QuickJS, and its limits |
+//! | `check`, `worker` | hands the walks of one stage to child processes, and reads their reports |
+//! | `child`, `limits` | such a process, which runs the checker and QuickJS, and its limits |
 //! | `timed_script` | a JavaScript file in QuickJS |
 //! | `line_program` | a program in another language, which speaks the line protocol |
 //! | `report`, `failure_text`, `link` | a verdict and a failing run as text, JSON and a link |
 
 mod flags;
 mod check;
+mod worker;
 mod child;
 mod limits;
 mod timed_script;
@@ -56,12 +57,20 @@ fn run(options: &Options, stage: Stage) -> Result<u8> {
             .hang_timeout
             .map_or(CALL_LIMIT, |time| Duration::from_secs_f64(time.as_secs_f64())),
         memory_bytes: memory::limit().0,
-        finds_consequence: true,
+        checks_speed: !options.no_speed_rules,
     };
-    let mut check = Check::start(job)?;
+    let mut check = Check::new(job);
 
     let bar = progress::bar(walks.into());
-    let report = check.report(&mut |done| progress::update(&bar, done.into(), String::new));
+    let mut last_provisional = String::new();
+    let report = check.report(&mut |done, provisional| {
+        progress::update(&bar, done.into(), String::new);
+        // A hidden bar prints nothing, so a script sees only the final verdict.
+        if let Some(sentence) = provisional.filter(|sentence| *sentence != last_provisional) {
+            bar.println(format!("{sentence} The search goes on after {done} of {walks} walks."));
+            sentence.clone_into(&mut last_provisional);
+        }
+    });
     bar.finish_and_clear();
     let report = report?;
 
@@ -140,6 +149,7 @@ fn print_json(
         "failure": report.failure,
         "link": report.fragment.as_ref().map(address),
         "consequence": consequence,
+        "remarks": report.remarks,
     });
     output::write(None, &(output::to_escaped_json(&document)? + "\n"))
 }

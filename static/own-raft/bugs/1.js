@@ -11,10 +11,10 @@ function start(node) {
 }
 
 function onTimer(node, name) {
-  if (name === "election") {
-    startElection(node);
-  } else {
+  if (name === "heartbeat") {
     sendHeartbeats(node);
+  } else if (node.role !== "leader") {
+    startElection(node);
   }
 }
 

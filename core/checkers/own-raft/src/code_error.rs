@@ -6,7 +6,7 @@ use switchyard_text::{Text, text};
 
 /// The reason why a program could not be loaded, or a handler did not return. In the line protocol,
 /// a program prints this object in place of its answer.
-#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
+#[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
 pub struct CodeError {
     /// The kind of error.
     #[serde(default)]
@@ -17,6 +17,15 @@ pub struct CodeError {
     /// The line of the student's file, from 1.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub line: Option<u32>,
+    /// The lines from which that line's function was called, the innermost first.
+    #[serde(default, skip_serializing_if = "Vec::is_empty")]
+    pub callers: Vec<u32>,
+    /// The lines that the handler had printed.
+    #[serde(default, skip_serializing_if = "Vec::is_empty")]
+    pub console: Vec<String>,
+    /// The node as the handler left it, as a string of JSON.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub node: Option<String>,
 }
 
 /// A kind of [`CodeError`].
@@ -28,6 +37,10 @@ pub enum CodeErrorKind {
     Exception,
     /// The file is not valid JavaScript. `error` is the parser's message.
     Syntax,
+    /// The opening bracket `error` has no partner.
+    UnclosedBracket,
+    /// The closing bracket `error` has no partner.
+    UnopenedBracket,
     /// The file is larger than [`limits::SOURCE_BYTES`].
     SourceTooLarge,
     /// The name `error` is used but not declared.
@@ -78,7 +91,7 @@ pub enum CodeErrorKind {
 impl CodeError {
     /// Creates an error of `kind`, without a message or a line.
     pub fn of(kind: CodeErrorKind) -> Self {
-        Self { kind, error: String::new(), line: None }
+        Self { kind, ..Self::default() }
     }
 
     /// Returns whether the program cannot be called again, so that no shorter run can be searched.
@@ -101,6 +114,14 @@ impl CodeError {
             CodeErrorKind::Syntax => {
                 text!("Your code has a syntax error: {error}", "你的代码有语法错误：{error}")
             }
+            CodeErrorKind::UnclosedBracket => text!(
+                "Your code has a syntax error: the {error} on this line is never closed. Add the missing closing bracket.",
+                "你的代码有语法错误：这一行的 {error} 没有闭合。请补上缺少的右括号。"
+            ),
+            CodeErrorKind::UnopenedBracket => text!(
+                "Your code has a syntax error: the {error} on this line closes nothing. Remove it, or add the missing opening bracket before it.",
+                "你的代码有语法错误：这一行的 {error} 没有对应的左括号。请删除它，或在前面补上左括号。"
+            ),
             CodeErrorKind::SourceTooLarge => text!(
                 "Your file is larger than the limit of {source_kb} kB.",
                 "你的文件超过了 {source_kb} kB 的上限。"

@@ -8,11 +8,13 @@ use crate::{CodeError, CodeErrorKind, Program, Trace, limits};
 use std::{cell::Cell, rc::Rc};
 
 /// The modules of the harness. Each imports only from those before it.
-const HARNESS_MODULES: [&str; 10] = [
+const HARNESS_MODULES: [&str; 12] = [
     include_str!("javascript/lines.js"),
+    include_str!("javascript/brackets.js"),
     include_str!("javascript/errors.js"),
     include_str!("javascript/realm.js"),
     include_str!("javascript/json.js"),
+    include_str!("javascript/sharing.js"),
     include_str!("javascript/host.js"),
     include_str!("javascript/source.js"),
     include_str!("javascript/globals.js"),
@@ -110,6 +112,7 @@ enum Operation {
     Trace = 2,
     CountLoops = 3,
     EndlessLine = 4,
+    Remains = 5,
 }
 
 struct Script {
@@ -207,11 +210,18 @@ impl Script {
         })
     }
 
-    /// Adds the line to the `error` of an endless loop. A loop that allocates may run out of memory
-    /// first, depending on the build, and is reported as endless too.
-    fn locate_loop(&mut self, error: CodeError, request: &str) -> CodeError {
+    /// Adds the line and the output to the `error` of an endless loop. A loop that allocates may run
+    /// out of memory first, depending on the build, and is reported as endless too.
+    fn locate_loop(&mut self, mut error: CodeError, request: &str) -> CodeError {
         if !matches!(error.kind, CodeErrorKind::EndlessLoop | CodeErrorKind::Memory) {
             return error;
+        }
+        let remains = self.perform(Operation::Remains, "", TICKS_OF_HARNESS);
+        if let Some(remains) =
+            remains.ok().and_then(|it| serde_json::from_str::<CodeError>(&it).ok())
+            && error.kind == CodeErrorKind::EndlessLoop
+        {
+            error = CodeError { console: remains.console, node: remains.node, ..error };
         }
         if self.interpreter.is_none() {
             // A failure of the top level leaves enough of the harness to count its loops.
@@ -222,9 +232,7 @@ impl Script {
         let _ = self.perform(Operation::CountLoops, request, TICKS_PER_EVENT);
         let line = self.perform(Operation::EndlessLine, "", TICKS_OF_HARNESS);
         match line.ok().and_then(|line| line.parse().ok()) {
-            Some(line) => {
-                CodeError { line: Some(line), ..CodeError::of(CodeErrorKind::EndlessLoop) }
-            }
+            Some(line) => CodeError { kind: CodeErrorKind::EndlessLoop, line: Some(line), ..error },
             None => error,
         }
     }

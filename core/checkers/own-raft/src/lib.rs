@@ -11,16 +11,20 @@ mod program;
 pub mod javascript;
 mod run;
 mod report;
+mod search;
 mod link;
 
 pub use code_error::{CodeError, CodeErrorKind};
 pub use link::{LINK_PREFIX, SharedRaft};
-pub use program::{Change, Program, Trace, limits};
+pub use program::{Change, Program, Read, Trace, limits};
 pub use report::{
-    CodeLine, Failure, FreeAction, FreePlan, FreeRun, Schedule, Verdict, WALKS_PER_TEST,
+    Clue, CodeLine, Failure, FreeAction, FreePlan, FreeRun, Schedule, Statement, Verdict,
 };
-pub use rule::Rule;
+pub use rule::{Rule, RuleKind};
 pub use run::{Cause, Entry, Event, Message, MessageKind, NodeState, Role, Run, Timer};
+pub use search::{
+    Batch, BatchResult, PROVISIONAL_WALKS, Remark, SearchState, SplitSearch, WALKS_PER_TEST,
+};
 pub use stage::Stage;
 
 #[cfg(all(test, target_arch = "wasm32"))]

@@ -14,7 +14,7 @@
 //! `["setTimer", name, minMs, maxMs]`, `["cancelTimer", name]` and `["log", text]`. A handler that
 //! fails is answered with a [`CodeError`] instead.
 //!
-//! One program serves all nodes of all runs, so its answer must depend on the request alone.
+//! One program serves all nodes of many runs, so its answer must depend on the request alone.
 
 use crate::CodeError;
 use serde::{Deserialize, Serialize};
@@ -33,13 +33,33 @@ pub trait Program {
     }
 }
 
-/// The lines of a student's file that had an effect during one call.
+/// The lines of a student's file that read a value or had an effect during one call.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
 pub struct Trace {
     /// The line of the function in which a missing statement most likely belongs.
     pub handler_line: Option<u32>,
     /// The changes and effects, in their order.
     pub changes: Vec<Change>,
+    /// The values that the code read from its arguments, in their order.
+    pub reads: Vec<Read>,
+    /// Each string with which the file compares a value anywhere, and its line.
+    pub compared_words: Vec<(String, u32)>,
+}
+
+/// A read of a field of the node, the message or the saved value.
+#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
+pub struct Read {
+    /// The word `node`, `message` or `saved`, followed by the keys that lead to the field.
+    pub path: Vec<String>,
+    /// The line that names the field.
+    pub line: u32,
+    /// The first line of that statement.
+    pub statement: u32,
+    /// The beginning of the value, or `None` if the field does not exist.
+    pub value: Option<String>,
+    /// The fields and methods that do exist, if this one does not.
+    #[serde(default)]
+    pub fields: Vec<String>,
 }
 
 /// An assignment that changed the node, or a call of one of the host's functions.
@@ -53,6 +73,8 @@ pub struct Change {
     pub key: String,
     /// The line of the statement, followed by those of its callers.
     pub lines: Vec<u32>,
+    /// The number of reads before the change.
+    pub reads_before: usize,
 }
 
 pub mod limits {

@@ -4,9 +4,6 @@ use crate::{CodeError, Rule, Run, Stage};
 use serde::{Deserialize, Serialize};
 use switchyard_text::Text;
 
-/// The number of random walks in a full test.
-pub const WALKS_PER_TEST: u32 = 3_000;
-
 /// The result of testing one stage.
 #[derive(Clone, Debug, PartialEq, Serialize, Deserialize)]
 #[serde(rename_all = "snake_case")]
@@ -43,6 +40,12 @@ pub struct Failure {
     pub index: Option<u64>,
     /// The line of code that is to blame, if the engine can tell.
     pub line: Option<CodeLine>,
+    /// Further places that may have caused the failure, the likeliest first.
+    #[serde(default, skip_serializing_if = "Vec::is_empty")]
+    pub clues: Vec<Clue>,
+    /// The statements of the last step that read or changed something, in their order.
+    #[serde(default, skip_serializing_if = "Vec::is_empty")]
+    pub statements: Vec<Statement>,
     /// The run. It has no steps if a node failed at its start.
     pub run: Run,
     /// The steps that repeat the run.
@@ -62,6 +65,24 @@ pub struct CodeLine {
     pub callers: Vec<u32>,
     /// A sentence such as "In step 6, this line deleted entry 1 on n2."
     pub note: Text,
+}
+
+/// An observation about a failing run, such as a field that was read but does not exist.
+#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
+pub struct Clue {
+    /// The line that it is about, if the engine can tell.
+    pub line: Option<u32>,
+    /// One or two sentences, which do not name the line.
+    pub note: Text,
+}
+
+/// A statement that a handler has executed.
+#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
+pub struct Statement {
+    /// The statement's first line.
+    pub line: u32,
+    /// The values that it read, such as `node.term: 2`.
+    pub values: Vec<String>,
 }
 
 /// The steps that lead to a failure, which can be tried again after an edit.

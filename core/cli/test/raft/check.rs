@@ -1,29 +1,25 @@
-//! The check of one stage, which runs in a child process.
+//! The check of one stage, whose batches of walks run in child processes, one for each free core.
 //!
-//! QuickJS is C code, and a student's file may crash it or keep it busy. The child runs the whole
-//! check, and not only the engine, because a test makes some 100,000 calls that would each have to
+//! QuickJS is C code, and a student's file may crash it or keep it busy. A child runs the whole
+//! checker, and not only the engine, because a test makes some 100,000 calls that would each have to
 //! cross a pipe. The memory that the checker spends on a student's states is then limited too.
 
-use super::child::{SUBCOMMAND, Update};
+use super::child::{Order, Update};
 use super::limits;
 use super::report::{Consequence, Report};
-use crate::test::log::NodeLog;
-use crate::test::process::{self, Process};
+use super::worker::Worker;
 use crate::wall_clock::Stopwatch;
-use anyhow::{Context as _, Error, Result, bail, ensure};
+use anyhow::{Result, bail, ensure};
 use serde::{Deserialize, Serialize};
-use std::env;
 use std::ffi::OsString;
-use std::process::Command;
 use std::time::Duration;
-use switchyard_own_raft::Stage;
-use tempfile::TempDir;
+use switchyard_own_raft::{BatchResult, SearchState, SplitSearch, Stage};
 
 /// The real time after which a check is given up, as a multiple of its processor time. Only a
 /// program that sleeps, or a machine that is far too busy, takes that long.
 const REAL_TIME_FACTOR: u64 = 10;
 
-/// The task of the child process.
+/// The task of a check, which each of its child processes is told.
 #[derive(Clone, Serialize, Deserialize)]
 pub struct Job {
     /// The name of the student's file, for messages.
@@ -35,8 +31,8 @@ pub struct Job {
     pub call_limit: Duration,
     /// The memory that the checker may allocate, as `--max-memory` has set it.
     pub memory_bytes: u64,
-    /// Whether a broken rule is followed by the search for a violated safety property.
-    pub finds_consequence: bool,
+    /// Whether a rule that only costs time can fail the stage.
+    pub checks_speed: bool,
 }
 
 /// A student's code.
@@ -50,84 +46,107 @@ pub enum Code {
 
 /// A running check. Dropping it kills its processes.
 pub struct Check {
-    process: Process,
-    log: NodeLog,
-    stopwatch: Stopwatch,
     job: Job,
-    /// The child's temporary folder, which a killed child could not remove.
-    _folder: TempDir,
+    workers: Vec<Worker>,
+    /// The search, in which a report stands with the position of the worker that made it.
+    search: SplitSearch<(usize, Report)>,
+    stopwatch: Stopwatch,
 }
 
 impl Check {
-    pub fn start(job: Job) -> Result<Self> {
-        let folder = tempfile::tempdir().context("a temporary folder cannot be created")?;
-        let program = env::current_exe().context("this program cannot find its own file")?;
-        let mut command = Command::new(program);
-        command.arg(SUBCOMMAND).env("TMPDIR", folder.path());
-
-        let mut process = Process::start(command).context("the checker cannot be started")?;
-        process.write_line(&[&serde_json::to_string(&job)?]).map_err(Error::msg)?;
-        Ok(Self {
-            process,
-            log: NodeLog::default(),
-            stopwatch: Stopwatch::start(),
-            job,
-            _folder: folder,
-        })
+    pub fn new(job: Job) -> Self {
+        let search = SplitSearch::new(job.stage, job.walks, job.checks_speed);
+        Self { job, workers: Vec::new(), search, stopwatch: Stopwatch::start() }
     }
 
-    /// Waits for the verdict. `progress` receives the number of finished walks.
+    /// Waits for the verdict. `progress` receives the number of finished walks, and the sentence of
+    /// the provisional verdict once there is one.
     ///
     /// # Errors
     /// Returns an error if the program cannot be started, or the check ends for a reason that may
     /// not be the student's fault.
-    pub fn report(&mut self, progress: &mut dyn FnMut(u32)) -> Result<Report> {
-        match self.next_result(progress)? {
-            Some(Update::Report(report)) => Ok(report),
-            Some(Update::Error(message)) => bail!(message),
-            _ => self.explain_exit(),
-        }
-    }
+    pub fn report(&mut self, progress: &mut dyn FnMut(u32, Option<&str>)) -> Result<Report> {
+        loop {
+            let walks = self.search.walks();
+            match self.search.state() {
+                SearchState::Passed => return Ok(Report::passed(&self.job, &self.search)),
+                SearchState::Failed((_, report)) => return Ok(report.clone()),
+                SearchState::Open => progress(walks, None),
+                SearchState::Provisional(None) => {
+                    progress(walks, Some("No rule is broken so far."))
+                }
+                SearchState::Provisional(Some(_)) => {
+                    progress(walks, Some("So far only a rule of speed is broken."));
+                }
+            }
 
-    /// Waits for the search that follows the report of a failure. The verdict stands whatever
-    /// happens to that search, so an error counts as finding nothing.
-    pub fn consequence(&mut self, progress: &mut dyn FnMut(u32)) -> Option<Consequence> {
-        match self.next_result(progress) {
-            Ok(Some(Update::Consequence(consequence))) => Some(consequence),
-            _ => None,
-        }
-    }
-
-    /// Returns the next update that is not about progress, or `None` if the child's output ends.
-    fn next_result(&mut self, progress: &mut dyn FnMut(u32)) -> Result<Option<Update>> {
-        let seconds_max = REAL_TIME_FACTOR * limits::processor_seconds(self.job.walks);
-        while !self.process.is_output_drained() {
-            let Some(line) = self.process.lines.pop_front() else {
-                ensure!(
-                    self.stopwatch.elapsed().as_secs() < seconds_max,
-                    "the test has not finished after {seconds_max} s"
-                );
-                let ready = process::poll([&self.process].into_iter(), Duration::from_secs(1));
-                self.process.service_pipes(ready[0], &mut self.log).map_err(Error::msg)?;
-                continue;
-            };
-            match serde_json::from_str(&line).context("the checker's report cannot be read")? {
-                Update::Progress(walks) => progress(walks),
-                update => return Ok(Some(update)),
+            self.hand_out_batches()?;
+            self.wait_for_workers()?;
+            for position in 0..self.workers.len() {
+                self.collect_result(position)?;
             }
         }
-        Ok(None)
     }
 
-    /// Returns the report for a child that has ended without a verdict.
-    fn explain_exit(&mut self) -> Result<Report> {
-        let exit = self.process.wait_for_exit();
-        let signal = self.process.exit_signal();
-        if let Some(reason) = signal.and_then(|signal| limits::describe_signal(signal, &self.job)) {
-            return Ok(Report::unknown(self.job.stage, &reason));
-        }
+    /// Searches for the harm of the bug that [`Self::report`] has reported. The verdict stands
+    /// whatever happens to this search, so an error counts as finding nothing.
+    pub fn consequence(&mut self, progress: &mut dyn FnMut(u32)) -> Option<Consequence> {
+        let SearchState::Failed((position, _)) = self.search.state() else { return None };
+        let worker = self.workers.swap_remove(*position);
+        self.workers = vec![worker];
+        self.workers[0].send(&Order::FindConsequence).ok()?;
 
-        self.process.read_remaining_log(&mut self.log);
-        bail!("the checker {exit}{}", self.log.tail_section())
+        while !self.workers[0].has_ended() {
+            match self.workers[0].next_update().ok()? {
+                Some(Update::Progress(walks)) => progress(walks),
+                Some(Update::Consequence(consequence)) => return consequence,
+                Some(_) => {}
+                None => self.wait_for_workers().ok()?,
+            }
+        }
+        None
+    }
+
+    fn hand_out_batches(&mut self) -> Result<()> {
+        while self.search.has_batch() {
+            let idle = self.workers.iter().position(|worker| worker.batch.is_none());
+            let position = idle.unwrap_or(self.workers.len());
+            if idle.is_none() {
+                if !self.workers.is_empty() && !Worker::is_core_free() {
+                    break;
+                }
+                self.workers.push(Worker::start(&self.job)?);
+            }
+
+            let batch = self.search.next_batch().expect("the search has a batch");
+            self.workers[position].send(&Order::Test(batch.clone()))?;
+            self.workers[position].batch = Some(batch);
+        }
+        Ok(())
+    }
+
+    fn wait_for_workers(&mut self) -> Result<()> {
+        let seconds_max = REAL_TIME_FACTOR * limits::processor_seconds(self.job.walks);
+        ensure!(
+            self.stopwatch.elapsed().as_secs() < seconds_max,
+            "the test has not finished after {seconds_max} s"
+        );
+        Worker::wait_for_any(&mut self.workers)
+    }
+
+    /// Gives the search the result of the worker at `position`, if it has finished its batch.
+    fn collect_result(&mut self, position: usize) -> Result<()> {
+        let worker = &mut self.workers[position];
+        let Some(batch) = worker.batch.clone() else { return Ok(()) };
+        let result = match worker.next_update()? {
+            Some(Update::Tested(result)) => result,
+            Some(Update::Error(message)) => bail!(message),
+            None if worker.has_ended() => BatchResult::Failed(worker.explain_exit(&self.job)?),
+            _ => return Ok(()),
+        };
+
+        worker.batch = None;
+        self.search.receive(&batch, result.map(|report| (position, report)));
+        Ok(())
     }
 }

@@ -1,5 +1,5 @@
-//! The child process of a [`Check`](super::Check). It reads one [`Job`] from standard input, limits
-//! itself, runs the checker, and prints each [`Update`] as a line of JSON.
+//! A child process of a [`Check`](super::Check). It reads one [`Job`] from standard input and limits
+//! itself. It then answers each [`Order`] with an [`Update`]. All are lines of JSON.
 
 use super::check::{Code, Job};
 use super::failure_text::SourceFile;
@@ -17,18 +17,26 @@ use std::process::ExitCode;
 use std::rc::Rc;
 use std::{fs, io};
 use switchyard::lab::external::Checker;
-use switchyard_own_raft::{Program, Verdict};
+use switchyard_own_raft::{Batch, BatchResult, Failure, Program, Verdict};
 
 /// The name of the hidden subcommand that runs [`run_job`].
 pub const SUBCOMMAND: &str = "raft-checker";
 
+/// A request to the child.
+#[derive(Serialize, Deserialize)]
+pub enum Order {
+    Test(Batch),
+    /// Searches for a violated safety property, from the child's last failure.
+    FindConsequence,
+}
+
 /// A line that the child prints.
 #[derive(Serialize, Deserialize)]
 pub enum Update {
-    /// The number of finished walks.
+    Tested(BatchResult<Report>),
+    /// The number of walks that the search for a consequence has finished.
     Progress(u32),
-    Report(Report),
-    Consequence(Consequence),
+    Consequence(Option<Consequence>),
     /// The reason why the code could not be tested.
     Error(String),
 }
@@ -51,10 +59,16 @@ fn load_and_check(job: &Job) -> Result<()> {
     match &job.code {
         Code::JavaScript(source) => {
             limits::confine_engine();
+            limits::limit_calls(job.call_limit);
             let file = SourceFile { name: &job.name, text: source, is_javascript: true };
-            match TimedScript::load(source, job.call_limit) {
+            match TimedScript::load(source) {
                 Ok(program) => check(job, Box::new(program), &file, &breakdown),
-                Err(error) => send(&Update::Report(Report::code_error(job.stage, &error, &file))),
+                Err(error) => {
+                    let report = Report::code_error(job.stage, &error, &file);
+                    // The parent has sent the first batch, and must be able to finish sending it.
+                    io::stdin().read_line(&mut String::new())?;
+                    send(&Update::Tested(BatchResult::Failed(report)))
+                }
             }
         }
         Code::Program { path, arguments } => {
@@ -77,6 +91,35 @@ fn check(
     file: &SourceFile,
     breakdown: &OnceCell<Breakdown>,
 ) -> Result<()> {
+    let checker = Checker::new(program);
+    let mut last_failure = None;
+    for line in io::stdin().lines() {
+        let update = match serde_json::from_str(&line?)? {
+            Order::Test(batch) => {
+                let result = checker.test_batch(&batch, &mut |_| !output::is_pipe_closed());
+                if let BatchResult::Failed(Verdict::Failed(failure)) = &result {
+                    last_failure = Some(failure.clone());
+                }
+                Update::Tested(match breakdown.get() {
+                    Some(breakdown) => BatchResult::Failed(Report::breakdown(breakdown, job)),
+                    None => result.map(|verdict| Report::of_verdict(job.stage, &verdict, file)),
+                })
+            }
+            Order::FindConsequence => {
+                let failure = last_failure.take();
+                Update::Consequence(failure.and_then(|it| find_consequence(&checker, &it, file)))
+            }
+        };
+        send(&update)?;
+    }
+    Ok(())
+}
+
+fn find_consequence(
+    checker: &Checker,
+    failure: &Failure,
+    file: &SourceFile,
+) -> Option<Consequence> {
     let mut last_count = None;
     let mut progress = |walks| {
         if last_count.replace(walks) != Some(walks) && send(&Update::Progress(walks)).is_err() {
@@ -84,26 +127,7 @@ fn check(
         }
         !output::is_pipe_closed()
     };
-
-    let checker = Checker::new(program);
-    let verdict = checker.test(job.stage, job.walks, &mut progress);
-    let report = match (&verdict, breakdown.get()) {
-        (_, Some(breakdown)) => Report::breakdown(breakdown, job),
-        (Verdict::Passed { walks, events }, _) => Report::passed(job.stage, *walks, *events),
-        (Verdict::Failed(failure), _) => Report::failed(failure, file),
-        (Verdict::Unknown(error), _) => Report::code_error(job.stage, error, file),
-        (Verdict::Cancelled, _) => return Ok(()),
-    };
-    send(&Update::Report(report))?;
-
-    if job.finds_consequence
-        && let Verdict::Failed(failure) = &verdict
-        && let Some(violation) = checker.find_consequence(failure, &mut progress)
-        && let Some(consequence) = Consequence::new(&violation, file)
-    {
-        send(&Update::Consequence(consequence))?;
-    }
-    Ok(())
+    Consequence::new(&checker.find_consequence(failure, &mut progress)?, file)
 }
 
 fn send(update: &Update) -> Result<()> {

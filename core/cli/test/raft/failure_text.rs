@@ -1,10 +1,11 @@
-//! A failing run as text: the broken rule, the steps, the effects of the last step, and the line of
-//! code. Whatever comes from the student is escaped and cut to a limited length.
+//! A failing run as text: the broken rule, the steps, the last step with its statements, and the
+//! lines of code to look at. Whatever comes from the student is escaped and cut to a limited length.
 
 use crate::output;
 use serde_json::{Map, Value};
 use std::collections::BTreeSet;
-use switchyard_own_raft::{Cause, CodeLine, Event, Failure, Rule, Run};
+use std::ops::RangeInclusive;
+use switchyard_own_raft::{Cause, Clue, CodeLine, Event, Failure, Rule, Run};
 use switchyard_text::{Language, count_with_noun, truncate_with_ellipsis};
 
 /// The number of steps that are listed from each end of a long run.
@@ -23,10 +24,41 @@ pub struct SourceFile<'a> {
 }
 
 impl SourceFile<'_> {
-    /// Returns the line with this `number` as a line of a listing, if the file has it.
-    pub fn quote(&self, number: u32) -> Option<String> {
-        let line = self.text.lines().nth((number as usize).checked_sub(1)?)?;
-        Some(format!("  {number:>4} | {}\n", one_line(&line.trim().replace('\t', " "))))
+    /// Returns the `lines` that the file has as a listing, in which the line `marked` stands out.
+    pub fn quote_lines(&self, lines: RangeInclusive<u32>, marked: u32) -> String {
+        let is_single = lines.start() == lines.end();
+        let lines: Vec<_> = lines.filter_map(|number| Some((number, self.line(number)?))).collect();
+        let filled = lines.iter().filter(|(_, line)| !line.trim().is_empty());
+        let margin = filled.map(|(_, line)| indentation(line)).min().unwrap_or(0);
+
+        let mut text = String::new();
+        for (number, line) in lines {
+            let mark = if number == marked && !is_single { '>' } else { ' ' };
+            let code = one_line(&line.get(margin..).unwrap_or("").trim_end().replace('\t', " "));
+            text += format!("{mark} {number:>4} | {code}").trim_end();
+            text.push('\n');
+        }
+        text
+    }
+
+    /// Returns the statement that begins on the line `number` as a listing, if the file has it.
+    fn quote(&self, number: u32) -> Option<String> {
+        let first = self.line(number)?;
+        let opens_block =
+            [") {", "){", "else {", ":"].iter().any(|end| first.trim_end().ends_with(end));
+        let continues = |next: &u32| {
+            self.line(*next).is_some_and(|line| indentation(line) > indentation(first))
+        };
+
+        let mut last = number;
+        if !opens_block {
+            last += (number + 1..).take(ITEMS_MAX).take_while(continues).count() as u32;
+        }
+        Some(self.quote_lines(number..=last, 0))
+    }
+
+    fn line(&self, number: u32) -> Option<&str> {
+        self.text.lines().nth((number as usize).checked_sub(1)?)
     }
 }
 
@@ -40,19 +72,25 @@ pub fn describe(failure: &Failure, file: &SourceFile) -> String {
     } else {
         paragraphs.push(describe_final_states(&failure.run));
     }
+    paragraphs.push(describe_statements(failure, file));
     paragraphs.extend(failure.line.as_ref().map(|line| describe_line(line, file)));
+    paragraphs.push(describe_clues(&failure.clues, file));
 
     paragraphs.retain(|paragraph| !paragraph.is_empty());
     paragraphs.join("\n")
 }
 
-/// Returns the statement of `rule`, with its section of the paper.
+/// Returns the statement of `rule`, with its section of the paper and its kind.
 pub fn describe_rule(rule: Rule) -> String {
     let label = rule.property_name(Language::En).unwrap_or("The rule");
     let statement = rule.statement(Language::En);
-    match rule.citation(Language::En) {
+    let text = match rule.citation(Language::En) {
         Some(citation) => format!("{label} ({citation}): {statement}"),
         None => format!("{label}: {statement}"),
+    };
+    match rule.kind().explanation(Language::En) {
+        Some(kind) => format!("{text} {kind}"),
+        None => text,
     }
 }
 
@@ -161,8 +199,8 @@ fn input_row(run: &Run, event: &Event) -> Option<(String, String)> {
     }
 }
 
-/// Returns the values before and after `event` of the fields that it changed. `blamed_field` comes
-/// first, and is listed even if it did not change.
+/// Returns the values before and after `event` of the fields that it changed, and then the others.
+/// `blamed_field` comes first, and has its own row even if it did not change.
 fn field_rows(
     previous: Option<&Event>,
     event: &Event,
@@ -177,8 +215,14 @@ fn field_rows(
 
     let all_names: BTreeSet<_> = before.keys().chain(after.keys()).map(String::as_str).collect();
     let mut names = Vec::from_iter(blamed_field.filter(|name| all_names.contains(name)));
+    let mut unchanged = Vec::new();
     for name in all_names {
-        if before.get(name) != after.get(name) && !names.contains(&name) {
+        if names.contains(&name) || name == "id" {
+            continue;
+        }
+        if before.get(name) == after.get(name) {
+            unchanged.push(format!("{name}: {}", show(after.get(name))));
+        } else {
             names.push(name);
         }
     }
@@ -195,6 +239,9 @@ fn field_rows(
             rows.push((format!("{name} before"), show(old)));
             rows.push((format!("{name} after"), show(new)));
         }
+    }
+    if !unchanged.is_empty() {
+        rows.push(("unchanged".to_owned(), unchanged.join(", ")));
     }
     rows
 }
@@ -217,10 +264,42 @@ fn describe_final_states(run: &Run) -> String {
     format!("At the end:\n{}", align(&rows))
 }
 
+/// Returns the statements that the last step executed, each with the values that it read.
+fn describe_statements(failure: &Failure, file: &SourceFile) -> String {
+    let mut text = String::new();
+    for statement in &failure.statements {
+        text.extend(file.quote(statement.line));
+        if !statement.values.is_empty() {
+            text += &format!("       :   {}\n", one_line(&statement.values.join(", ")));
+        }
+    }
+
+    if text.is_empty() {
+        return text;
+    }
+    format!("The statements of that step that read or changed something:\n{text}")
+}
+
+fn describe_clues(clues: &[Clue], file: &SourceFile) -> String {
+    let mut text = String::new();
+    for Clue { line, note } in clues {
+        if let Some(number) = line {
+            text += &format!("Line {number}: ");
+        }
+        text += &format!("{}\n", one_line(&note.en));
+        text.extend(line.and_then(|number| file.quote(number)));
+    }
+    text
+}
+
 fn describe_line(line: &CodeLine, file: &SourceFile) -> String {
     let note = one_line(&line.note.en);
     let Some(code) = file.quote(line.number) else {
-        return format!("Line {}: {note}\n", line.number);
+        let mut text = format!("Line {}: {note}\n", line.number);
+        for caller in line.callers.iter().take(ITEMS_MAX) {
+            text += &format!("  called from line {caller}\n");
+        }
+        return text;
     };
 
     let mut text = format!("{}:{}: {note}\n{code}", one_line(file.name), line.number);
@@ -229,6 +308,11 @@ fn describe_line(line: &CodeLine, file: &SourceFile) -> String {
         text.extend(line.callers.iter().take(ITEMS_MAX).filter_map(|caller| file.quote(*caller)));
     }
     text
+}
+
+/// Returns the number of spaces and tabs with which `line` begins.
+fn indentation(line: &str) -> usize {
+    line.len() - line.trim_start_matches([' ', '\t']).len()
 }
 
 /// Formats labels and values as two indented columns.

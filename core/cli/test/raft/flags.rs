@@ -8,8 +8,8 @@ use clap::{Arg, ArgMatches};
 use switchyard_own_raft::Stage;
 
 /// The ids of the flags that have an effect.
-const USED_FLAGS: [&str; 7] =
-    ["bin", "challenge", "walks", "site", "hang_timeout", "json", "format"];
+const USED_FLAGS: [&str; 8] =
+    ["bin", "challenge", "walks", "no_speed_rules", "site", "hang_timeout", "json", "format"];
 
 /// Returns whether the program is a file for the embedded JavaScript engine.
 pub fn is_javascript(options: &Options) -> bool {

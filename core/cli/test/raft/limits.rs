@@ -10,6 +10,7 @@ use crate::memory;
 use std::os::unix::process::CommandExt as _;
 use std::process::Command;
 use std::ptr;
+use std::sync::atomic::{AtomicU32, Ordering::Relaxed};
 use std::time::Duration;
 
 /// The time that one call of a handler may take, unless `--hang-timeout` is given. QuickJS counts
@@ -22,6 +23,12 @@ const EXTRA_MEMORY_BYTES: u64 = 2 << 30;
 const PROGRAM_MEMORY_BYTES: u64 = 1 << 30;
 const PROGRAM_FILE_BYTES: u64 = 64 << 20;
 const PROGRAM_OPEN_FILES: u64 = 256;
+
+/// The number of ticks of the processor's timer that one call may take.
+const TICKS_PER_CALL: u32 = 10;
+
+/// One more than the number of ticks since the current call began, or 0 between calls.
+static TICKS_OF_CALL: AtomicU32 = AtomicU32::new(0);
 
 /// Lowers a resource limit. This is a macro because the type of a resource differs between systems.
 macro_rules! lower_limit {
@@ -41,8 +48,8 @@ macro_rules! lower_limit {
     }};
 }
 
-/// Returns the processor time in seconds that a test of `walks` walks may take. A correct node needs
-/// a small part of it.
+/// Returns the processor time in seconds that each process of a test of `walks` walks may take. A
+/// correct node needs a small part of it.
 pub fn processor_seconds(walks: u32) -> u64 {
     60 + u64::from(walks) / 5
 }
@@ -76,11 +83,30 @@ pub fn limit_program(command: &mut Command) {
     unsafe { command.pre_exec(lower_limits) };
 }
 
-/// Runs `call`. If it takes more processor time than `limit`, a signal ends this process.
-pub fn with_call_limit<T>(limit: Duration, call: impl FnOnce() -> T) -> T {
-    set_processor_timer(limit);
+/// Sets the processor time that each call of [`with_call_limit`] may take from now on.
+///
+/// Setting a timer for each call would take two system calls. So one timer ticks all the time, and
+/// its handler counts the ticks within a call.
+pub fn limit_calls(limit: Duration) {
+    let tick = (limit / TICKS_PER_CALL).max(Duration::from_micros(1));
+    let interval =
+        libc::timeval { tv_sec: tick.as_secs() as _, tv_usec: tick.subsec_micros() as _ };
+    let timer = libc::itimerval { it_interval: interval, it_value: interval };
+
+    // SAFETY: the handler only uses an atomic and calls that are safe in a signal handler. The first
+    // pointer refers to a live value, and the second may be null.
+    unsafe {
+        libc::signal(libc::SIGPROF, on_tick as extern "C" fn(libc::c_int) as libc::sighandler_t);
+        libc::setitimer(libc::ITIMER_PROF, &raw const timer, ptr::null_mut());
+    }
+}
+
+/// Runs `call`. If it takes more processor time than [`limit_calls`] allows, a signal ends this
+/// process.
+pub fn with_call_limit<T>(call: impl FnOnce() -> T) -> T {
+    TICKS_OF_CALL.store(1, Relaxed);
     let result = call();
-    set_processor_timer(Duration::ZERO);
+    TICKS_OF_CALL.store(0, Relaxed);
     result
 }
 
@@ -99,12 +125,13 @@ pub fn describe_signal(signal: libc::c_int, job: &Job) -> Option<String> {
     }
 }
 
-/// Has `SIGPROF` sent after this much processor `time`. A time of zero stops the timer.
-fn set_processor_timer(time: Duration) {
-    let timer = libc::itimerval {
-        it_interval: libc::timeval { tv_sec: 0, tv_usec: 0 },
-        it_value: libc::timeval { tv_sec: time.as_secs() as _, tv_usec: time.subsec_micros() as _ },
-    };
-    // SAFETY: the first pointer refers to a live value, and the second may be null.
-    unsafe { libc::setitimer(libc::ITIMER_PROF, &raw const timer, ptr::null_mut()) };
+/// Counts a tick of the processor's timer, and ends the process if a call has had too many.
+extern "C" fn on_tick(signal: libc::c_int) {
+    if TICKS_OF_CALL.load(Relaxed) > 0 && TICKS_OF_CALL.fetch_add(1, Relaxed) > TICKS_PER_CALL {
+        // SAFETY: both functions may be called in a signal handler.
+        unsafe {
+            libc::signal(signal, libc::SIG_DFL);
+            libc::raise(signal);
+        }
+    }
 }

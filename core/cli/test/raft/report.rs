@@ -7,8 +7,13 @@ use super::line_program::Breakdown;
 use super::link;
 use serde::{Deserialize, Serialize};
 use serde_json::{Value, json};
-use switchyard_own_raft::{CodeError, CodeErrorKind, Failure, Rule, Stage};
+use switchyard_own_raft::{
+    CodeError, CodeErrorKind, Failure, Rule, RuleKind, SplitSearch, Stage, Verdict,
+};
 use switchyard_text::{Language, count_with_noun};
+
+/// The number of lines that are quoted to show where a bracket may be missing.
+const BLOCK_LINES: u32 = 8;
 
 /// The result of a test. Only `Passed` passes the stage.
 #[derive(Clone, Copy, PartialEq, Eq, Serialize, Deserialize)]
@@ -31,6 +36,8 @@ pub struct Report {
     pub failure: Option<Value>,
     /// The fragment of the link to that run.
     pub fragment: Option<String>,
+    /// The sentences about harmless departures from the paper.
+    pub remarks: Vec<String>,
 }
 
 /// A run in which the same code violates a safety property.
@@ -42,25 +49,45 @@ pub struct Consequence {
 }
 
 impl Report {
-    pub fn passed(stage: Stage, walks: u32, events: u64) -> Self {
+    pub fn passed<F>(job: &Job, search: &SplitSearch<F>) -> Self {
+        let (stage, walks, events) = (job.stage, search.walks(), search.events());
         let faults = match stage {
             Stage::Election => "timeouts",
             Stage::Replication => "timeouts, commands",
             Stage::Persistence => "timeouts, commands, restarts",
         };
-        let rule_count = Rule::ALL.iter().filter(|rule| rule.stage() <= stage).count();
+        let is_checked = |rule: &&Rule| {
+            rule.stage() <= stage && (job.checks_speed || rule.kind() != RuleKind::Speed)
+        };
+        let rule_count = Rule::ALL.iter().filter(is_checked).count();
+        let except = if job.checks_speed { "" } else { ", and none of speed" };
         let sentence = format!(
             "No rule was broken in {} with {events} events.",
             count_with_noun(walks, "random walk")
         );
-        let details = format!(
+        let mut details = format!(
             "The walks had {faults} and lost, duplicated and reordered messages.\n\
-             They checked {rule_count} rules. This is a test and no proof: a rarer bug may remain.\n"
+             They checked {rule_count} rules{except}. This is a test and no proof: a rarer bug may remain.\n"
         );
-        Self::without_run(stage, Outcome::Passed, sentence, &details)
+        let remarks: Vec<_> = search.remarks().iter().map(|remark| remark.describe().en).collect();
+        for remark in &remarks {
+            details += &format!("\n{remark}\n");
+        }
+        Self { remarks, ..Self::without_run(stage, Outcome::Passed, sentence, &details) }
     }
 
-    pub fn failed(failure: &Failure, file: &SourceFile) -> Self {
+    /// Reports the `verdict` with which a batch has failed.
+    pub fn of_verdict(stage: Stage, verdict: &Verdict, file: &SourceFile) -> Self {
+        match verdict {
+            Verdict::Failed(failure) => Self::failed(failure, file),
+            Verdict::Unknown(error) => Self::code_error(stage, error, file),
+            Verdict::Passed { .. } | Verdict::Cancelled => {
+                Self::unknown(stage, "The test was cancelled.")
+            }
+        }
+    }
+
+    fn failed(failure: &Failure, file: &SourceFile) -> Self {
         let mut sentence = one_line(&failure.headline.en);
         if let Some(line) = &failure.line {
             sentence += &format!(" See line {}.", line.number);
@@ -76,7 +103,7 @@ impl Report {
             text += "\nThe run is too large for a link.\n";
         }
         let failure = Some(failure_json(failure));
-        Self { outcome: Outcome::Failed, sentence, text, failure, fragment }
+        Self { outcome: Outcome::Failed, sentence, text, failure, fragment, remarks: Vec::new() }
     }
 
     /// Reports an error that belongs to no run, such as a syntax error.
@@ -85,7 +112,15 @@ impl Report {
         let mut details = String::new();
         if let Some(number) = error.line {
             sentence = format!("Line {number}: {sentence}");
-            details = file.quote(number).unwrap_or_default();
+
+            // The parser may stop some lines after the mistake.
+            let lines = match error.kind {
+                CodeErrorKind::Syntax => number.saturating_sub(2)..=number,
+                CodeErrorKind::UnopenedBracket => number.saturating_sub(BLOCK_LINES)..=number,
+                CodeErrorKind::UnclosedBracket => number..=number + BLOCK_LINES,
+                _ => number..=number,
+            };
+            details = file.quote_lines(lines, number);
         }
         let is_timeout = error.kind == CodeErrorKind::Watchdog;
         let outcome = if is_timeout { Outcome::Unknown } else { Outcome::Failed };
@@ -110,7 +145,7 @@ impl Report {
 
     fn without_run(stage: Stage, outcome: Outcome, sentence: String, details: &str) -> Self {
         let text = format!("{}\n\n{sentence}\n{details}", heading(stage, outcome));
-        Self { outcome, sentence, text, failure: None, fragment: None }
+        Self { outcome, sentence, text, failure: None, fragment: None, remarks: Vec::new() }
     }
 }
 
@@ -141,13 +176,18 @@ fn failure_json(failure: &Failure) -> Value {
     let line = failure.line.as_ref().map(
         |line| json!({"number": line.number, "callers": line.callers, "note": one_line(&line.note.en)}),
     );
+    let clues = failure.clues.iter();
+    let clues: Vec<_> =
+        clues.map(|it| json!({"line": it.line, "note": one_line(&it.note.en)})).collect();
     json!({
         "headline": one_line(&failure.headline.en),
         "rule": failure.rule,
+        "kind": failure.rule.kind(),
         "statement": failure.rule.statement(Language::En),
         "citation": failure.rule.citation(Language::En),
         "node": failure.node.map(|node| &failure.run.nodes[node]),
         "line": line,
+        "clues": clues,
         "steps": steps,
         "schedule": failure.schedule,
         "shortened_from": failure.shortened_from,

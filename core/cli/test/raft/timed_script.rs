@@ -4,25 +4,23 @@
 //! has no lasting effect, and is then repeated in a new engine until the processor time is used up.
 
 use super::limits;
-use std::time::Duration;
 use switchyard_own_raft::{CodeError, CodeErrorKind, Program, Trace};
 
 pub struct TimedScript {
     source: String,
     program: Box<dyn Program>,
-    call_limit: Duration,
 }
 
 impl TimedScript {
-    pub fn load(source: &str, call_limit: Duration) -> Result<Self, CodeError> {
-        let program = limits::with_call_limit(call_limit, || start_engine(source))?;
-        Ok(Self { source: source.to_owned(), program, call_limit })
+    pub fn load(source: &str) -> Result<Self, CodeError> {
+        let program = limits::with_call_limit(|| start_engine(source))?;
+        Ok(Self { source: source.to_owned(), program })
     }
 }
 
 impl Program for TimedScript {
     fn call(&mut self, request: &str) -> Result<String, CodeError> {
-        limits::with_call_limit(self.call_limit, || {
+        limits::with_call_limit(|| {
             loop {
                 match self.program.call(request) {
                     Err(error) if error.kind == CodeErrorKind::Watchdog => {
@@ -35,7 +33,7 @@ impl Program for TimedScript {
     }
 
     fn trace(&mut self, request: &str) -> Option<Trace> {
-        limits::with_call_limit(self.call_limit, || self.program.trace(request))
+        limits::with_call_limit(|| self.program.trace(request))
     }
 }
 

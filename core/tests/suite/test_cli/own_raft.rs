@@ -6,7 +6,8 @@ use serde_json::Value;
 use std::fs;
 use std::os::unix::fs::PermissionsExt as _;
 use std::process::Command;
-use switchyard_own_raft::{Rule, SharedRaft};
+use switchyard::lab::external::Checker;
+use switchyard_own_raft::{Rule, SharedRaft, Stage, Verdict};
 
 pub const STARTER: &str = include_str!("../../../../static/own-raft/raft.js");
 pub const CORRECT: &str = include_str!("../../../checkers/laboratory/tests/nodes/correct.js");
@@ -133,11 +134,61 @@ fn both_starters_fail_stage_1_for_the_same_reason() {
 }
 
 #[test]
-fn a_python_exception_is_shown_with_its_line() {
-    let source = edit(&correct_python(), "node[\"term\"] += 1", "node[\"tern\"] += 1");
-    let line = format!("{} | node[\"tern\"] += 1", line_number(&source, "tern"));
+fn a_python_exception_is_shown_with_its_line_callers_output_and_state() {
+    let slip = "print(\"probe\"); node[\"seen\"] = 7; node[\"tern\"] += 1";
+    let source = edit(&correct_python(), "node[\"term\"] += 1", slip);
+    let line = format!("{} | {slip}\n  called from\n", line_number(&source, "tern"));
     let mut command = Folder::new().raft_command("raft.py", &source, "raft-1");
-    assert_output(&mut command, 1, &["KeyError: 'tern'", &line]);
+    let hint = "KeyError: 'tern'. Did you mean 'term'?";
+    assert_output(&mut command, 1, &[hint, &line, "console: probe", "seen after   7"]);
+}
+
+#[test]
+fn a_python_set_in_the_node_is_shown_with_its_field_and_line() {
+    let slip = "node[\"seen\"] = {7}";
+    let source = edit(&correct_python(), "node[\"term\"] += 1", slip);
+    let line = format!("{} | {slip}", line_number(&source, slip));
+    let mut command = Folder::new().raft_command("raft.py", &source, "raft-1");
+    assert_output(&mut command, 1, &["JSON cannot hold this value: node['seen'] = {7}", &line]);
+}
+
+#[test]
+fn a_rule_of_speed_is_named_as_such_and_can_be_left_out() {
+    let folder = Folder::new();
+    let step_down = "  node.role = \"follower\";\n}";
+    let source = edit(CORRECT, step_down, &format!("  restartElectionTimer();\n{step_down}"));
+    let mut command = folder.raft_command("raft.js", &source, "raft-1 --walks 60");
+    assert_output(&mut command, 1, &["reset its election timer", "only costs time"]);
+    let mut command = folder.raft_command("raft.js", &source, "raft-1 --walks 60 --no-speed-rules");
+    assert_output(&mut command, 0, &["and none of speed"]);
+
+    assert_output(&mut folder.command("grade raft-1 raft.js --walks 5"), 3, &["0/1"]);
+    let mut command = folder.command("grade raft-1 raft.js --walks 5 --no-speed-rules");
+    assert_output(&mut command, 0, &["1/1"]);
+}
+
+#[test]
+fn the_child_processes_give_the_verdict_of_a_single_checker() {
+    let folder = Folder::new();
+    let late_bug =
+        edit(CORRECT, "node.term += 1;", "node.term += node.term === 20 ? -1 : 1;");
+    for source in [CORRECT, &late_bug] {
+        let checker = Checker::new(switchyard_quickjs::load(source).unwrap());
+        let report = folder.raft_json("raft.js", source, "raft-1 --walks 100");
+        match checker.test(Stage::Election, 100, &mut |_| true) {
+            Verdict::Passed { events, .. } => {
+                assert!(
+                    report["sentence"].as_str().unwrap().contains(&format!(" {events} events"))
+                );
+            }
+            Verdict::Failed(failure) => {
+                assert!(failure.walks > 25, "{}", failure.walks);
+                assert_eq!(report["failure"]["walks"], failure.walks);
+                assert_eq!(report["failure"]["schedule"], serde_json::json!(failure.schedule));
+            }
+            other => panic!("{other:?}"),
+        }
+    }
 }
 
 #[test]

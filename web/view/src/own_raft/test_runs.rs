@@ -52,6 +52,8 @@ pub fn truncation() -> Failure {
         field: Some("log".to_owned()),
         index: Some(1),
         line: None,
+        clues: Vec::new(),
+        statements: Vec::new(),
         run,
         schedule: Schedule::default(),
         shortened_from: 3,

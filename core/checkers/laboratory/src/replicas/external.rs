@@ -7,11 +7,11 @@
 //! | --- | --- |
 //! | `finding` | a broken rule |
 //! | `fields`, `message`, `answer`, `handlers`, `call` | the calls of the program, and what they return |
-//! | `state_rules`, `message_rules`, `log_rules` | the rules |
+//! | `state_rules`, `message_rules`, `log_rules`, `verified`, `speed_rules` | the rules |
 //! | `cluster` | the replicas, which check the rules after each call |
 //! | `clock`, `progress`, `stall` | steps by their due times, the check of progress, and why it failed |
 //! | `moves`, `walk`, `search` | random walks, and their shortening |
-//! | `blame`, `summary`, `recording` | the report of a failure |
+//! | `blame`, `spelling`, `clues`, `summary`, `recording` | the report of a failure |
 //! | `free_run` | the student's own run |
 //! | `reports` | the rules about states, for a Maelstrom program that reports its state |
 
@@ -24,6 +24,8 @@ mod call;
 mod state_rules;
 mod message_rules;
 mod log_rules;
+mod verified;
+mod speed_rules;
 mod cluster;
 mod clock;
 mod progress;
@@ -32,6 +34,8 @@ mod moves;
 mod walk;
 mod search;
 mod blame;
+mod spelling;
+mod clues;
 mod summary;
 mod recording;
 mod free_run;
@@ -41,12 +45,14 @@ pub(crate) use reports::{ReportChecker, ReportCoverage};
 
 use super::Step;
 use cluster::{Checks, Cluster};
-use finding::{is_property, serves_progress};
+use finding::is_property;
 use handlers::Handlers;
 use recording::to_failure;
 use search::{FailedRun, Search, node_count};
+use std::ops::Range;
 use switchyard_own_raft::{
-    CodeErrorKind, Failure, FreePlan, FreeRun, Program, Rule, Run, Schedule, Stage, Verdict,
+    Batch, BatchResult, CodeErrorKind, Failure, FreePlan, FreeRun, Program, RuleKind, Run,
+    Schedule, SearchState, SplitSearch, Stage, Verdict,
 };
 
 /// The number of walks in the search for a violated property.
@@ -66,21 +72,42 @@ impl Checker {
     /// Tests `stage` with `walks` random walks of fixed seeds, and shortens a failure. `progress`
     /// is called often with the number of finished walks, and cancels the test by returning false.
     pub fn test(&self, stage: Stage, walks: u32, progress: &mut dyn FnMut(u32) -> bool) -> Verdict {
-        let first_event = self.handlers.event_count();
-        let mut search = self.search(stage, Checks::Rules, progress);
-        let start = |walk| Cluster::start(&self.handlers, stage, Checks::Rules, node_count(walk));
-        let found = search.run(walks, &start);
-        if search.is_cancelled {
-            return Verdict::Cancelled;
+        let mut search = SplitSearch::new(stage, walks, true);
+        while let Some(batch) = search.next_batch() {
+            let result = self.test_batch(&batch, progress);
+            search.receive(&batch, result);
         }
+        match search.state() {
+            SearchState::Failed(verdict) => verdict.clone(),
+            _ => Verdict::Passed { walks, events: search.events() },
+        }
+    }
 
-        let Some((run, walks)) = found else {
-            return Verdict::Passed { walks, events: self.handlers.event_count() - first_event };
-        };
-        match run.finding().code_error() {
-            Some(error) if error.kind == CodeErrorKind::Watchdog => Verdict::Unknown(error.clone()),
-            _ => Verdict::Failed(Box::new(to_failure(&run, walks))),
+    /// Takes the walks of `batch`, and shortens a failure. No verdict in the result is a pass.
+    /// `progress` is as in [`Self::test`].
+    pub fn test_batch(
+        &self,
+        batch: &Batch,
+        progress: &mut dyn FnMut(u32) -> bool,
+    ) -> BatchResult<Verdict> {
+        let first_event = self.handlers.event_count();
+        let mut search = self.search(batch.stage, Checks::RequiredRules, progress);
+        if let Some(verdict) = self.find_failure(&mut search, batch.walks.clone(), batch) {
+            return BatchResult::Failed(verdict);
         }
+        let events = self.handlers.event_count() - first_event;
+
+        let mut slow = None;
+        if batch.checks_speed
+            && let Some(walk) = search.first_slow_walk
+        {
+            search.checks = Checks::Rules;
+            match self.find_failure(&mut search, walk..walk + 1, batch) {
+                Some(Verdict::Cancelled) => return BatchResult::Failed(Verdict::Cancelled),
+                verdict => slow = verdict,
+            }
+        }
+        BatchResult::Finished { events, remarks: search.remarks, slow }
     }
 
     /// Takes the steps of an earlier failure again, and returns the failure if there still is one.
@@ -103,8 +130,7 @@ impl Checker {
         failure: &Failure,
         progress: &mut dyn FnMut(u32) -> bool,
     ) -> Option<Failure> {
-        let rule = failure.rule;
-        if rule == Rule::ValidCode || serves_progress(rule) || is_property(rule) {
+        if failure.rule.kind() != RuleKind::Safety || is_property(failure.rule) {
             return None;
         }
 
@@ -121,7 +147,7 @@ impl Checker {
         };
 
         let mut search = self.search(stage, Checks::Properties, progress);
-        let (run, walks) = search.run(CONSEQUENCE_WALKS, &start)?;
+        let (run, walks) = search.run((CONSEQUENCE_WALKS, CONSEQUENCE_WALKS), &start)?;
         (is_property(run.finding().rule) && !search.is_cancelled).then(|| to_failure(&run, walks))
     }
 
@@ -130,14 +156,44 @@ impl Checker {
         free_run::run_freely(&self.handlers, plan)
     }
 
+    /// Takes `walks`, which belong to `batch`, and returns the verdict unless they all pass.
+    fn find_failure<'a>(
+        &'a self,
+        search: &mut Search<'a, '_>,
+        walks: Range<u32>,
+        batch: &Batch,
+    ) -> Option<Verdict> {
+        let checks = search.checks;
+        let start = |walk| Cluster::start(&self.handlers, batch.stage, checks, node_count(walk));
+        search.walks = walks.start;
+        let found = search.run((walks.end, batch.total_walks), &start);
+        if search.is_cancelled {
+            return Some(Verdict::Cancelled);
+        }
+
+        let (run, walks) = found?;
+        Some(match run.finding().code_error() {
+            Some(error) if error.kind == CodeErrorKind::Watchdog => Verdict::Unknown(error.clone()),
+            _ => Verdict::Failed(Box::new(to_failure(&run, walks))),
+        })
+    }
+
     fn search<'p>(
         &self,
         stage: Stage,
         checks: Checks,
         report_progress: &'p mut dyn FnMut(u32) -> bool,
     ) -> Search<'_, 'p> {
-        let handlers = &self.handlers;
-        Search { handlers, stage, checks, report_progress, walks: 0, is_cancelled: false }
+        Search {
+            handlers: &self.handlers,
+            stage,
+            checks,
+            report_progress,
+            walks: 0,
+            is_cancelled: false,
+            first_slow_walk: None,
+            remarks: Vec::new(),
+        }
     }
 
     /// Returns a cluster that has taken the steps of `schedule`, which may come from a link.

@@ -4,6 +4,7 @@
 mod bugs;
 mod cheats;
 mod deletions;
+mod slips;
 mod free_runs;
 mod variants;
 

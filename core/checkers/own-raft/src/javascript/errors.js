@@ -21,24 +21,31 @@ const ERROR_LENGTH_MAX = 300;
 /** The names of the built-in globals that were removed. @type {string[]} */
 export const removedNames = [];
 
-/** Returns a `CodeError`. @param {string} kind @param {string} error @param {Line} [line] */
-export function codeError(kind, error, line) {
+/** Returns a `CodeError`. @type {(kind: string, error: string, line?: Line, callers?: number[]) => CodeError} */
+export function codeError(kind, error, line, callers = []) {
   // The lines after the student's last one belong to the wrapper around the file.
-  return { kind, error: shorten(error, ERROR_LENGTH_MAX), line: line && Math.min(line, lastLine()) };
+  return { kind, error: shorten(error, ERROR_LENGTH_MAX), line: line && Math.min(line, lastLine()), callers };
 }
 
 /**
  * Ends the call with an error. The error is reported even if the student's code catches it.
  * @type {(kind: string, error?: string, line?: Line) => never}
  */
-export function refuse(kind, error = "", line = currentFrames()[0]?.line) {
-  student.refusal ??= codeError(kind, error, line);
+export function refuse(kind, error = "", line) {
+  const [innermost, ...callers] = currentFrames().map((frame) => frame.line);
+  student.refusal ??= codeError(kind, error, line ?? innermost, callers);
   throw new Error(error);
 }
 
 /** Returns the calls of the student's functions that are under way, innermost first. */
 export function currentFrames() {
   return framesOf(new Error()).map(({ name, line }) => ({ name, line: statementLine(line) }));
+}
+
+/** Returns whether the harness's function `name` was called by the student's code itself. @param {string} name */
+export function isCalledByStudent(name) {
+  const frames = String(new Error().stack).split("\n");
+  return STUDENT_FRAME.test(frames[frames.findIndex((frame) => frame.includes(`at ${name} `)) + 1]);
 }
 
 /** Cuts `text` to about `length` characters, without splitting one. @param {string} text @param {number} length */
@@ -66,6 +73,7 @@ export function explain(thrown) {
   if (!(thrown instanceof Error)) return codeError("exception", show(thrown));
 
   const lines = framesOf(thrown).map((frame) => frame.line);
+  const callers = lines.slice(1).map(statementLine);
   const message = String(thrown.message);
   if (/^(out of memory|string too long|invalid string length)/.test(message)) return codeError("memory", "");
   if (/^(Maximum call stack size exceeded|stack overflow)/.test(message)) {
@@ -77,11 +85,11 @@ export function explain(thrown) {
   // For the next two errors, QuickJS may report an earlier statement.
   const notList = /^cannot read property 'Symbol.iterator' of (.*)/.exec(message)?.[1];
   if (notList) {
-    return codeError("exception", `TypeError: ${notList} is not iterable`, findLine(ITERATION, lines[0]) ?? lines[0]);
+    return codeError("exception", `TypeError: ${notList} is not iterable`, findLine(ITERATION, lines[0]) ?? lines[0], callers);
   }
   const name = thrown instanceof ReferenceError && /^'?(.+?)'? is not defined$/.exec(message)?.[1];
-  if (name) return codeError(kindOfUnknownName(name), name, lineOfName(name, lines[0]) ?? lines[0]);
-  return codeError("exception", `${thrown.name}: ${message}`, lines[0]);
+  if (name) return codeError(kindOfUnknownName(name), name, lineOfName(name, lines[0]) ?? lines[0], callers);
+  return codeError("exception", `${thrown.name}: ${message}`, lines[0], callers);
 }
 
 /** @param {string} name */

@@ -5,6 +5,9 @@ import { builtIns, collectObjects } from "./realm.js";
 import { compile, identifiersOf } from "./source.js";
 
 const WRITE_TO_FROZEN = /^TypeError: .*(read-only|not extensible|could not delete|not configurable)/;
+const METHOD = /^(?!function\b)(?:[gs]et\s+)?[\w$]+\s*\(/;
+/** A template string whose placeholders are only names and arithmetic. */
+const PLAIN_TEMPLATE = /`(?:[^`$\\]|\\.|\$\{[\w$.+*\- ]*\})*`/;
 const FUNCTION_PROTOTYPE = Function.prototype;
 // The deepest nesting of a constant that a snapshot compares.
 const SNAPSHOT_DEPTH = 8;
@@ -35,16 +38,19 @@ export function isStateless(objects, source) {
     if (prototype === FUNCTION_PROTOTYPE) texts.push(FUNCTION_PROTOTYPE.toString.call(object));
     else if (prototype !== Object.prototype && prototype !== Array.prototype) return false;
   }
+  const classes = texts.filter((text) => /^class\b/.test(text));
+  if (classes.some((text) => /#|\bstatic\b/.test(text))) return false;
 
   // Cut the functions out of the file. One that is gone by its turn was inside another.
   let rest = source;
   for (const text of texts.sort((first, second) => second.length - first.length)) {
-    if (text.startsWith("class") || !rest.includes(text) || source.indexOf(text) !== source.lastIndexOf(text)) return false;
+    if (METHOD.test(text) && classes.some((whole) => whole.includes(text))) continue;
+    if (!rest.includes(text) || source.indexOf(text) !== source.lastIndexOf(text)) return false;
     rest = rest.replace(text, " ");
   }
 
   // What is left must open no scope: no function, class or loop, and no declaration in a block.
-  rest = rest.replace(COMMENT_OR_STRING, " ");
+  rest = rest.replace(new RegExp(`${COMMENT_OR_STRING.source}|${PLAIN_TEMPLATE.source}`, "g"), " ");
   if (/=>|\)\s*\{|`|\b(class|for)\b/.test(rest)) return false;
   let depth = 0;
   for (const token of rest.match(/[{}]|\b(let|const)\b/g) ?? []) {

@@ -1,6 +1,6 @@
 // The functions that a handler calls, and the answer that is made of their effects.
 import { refuse, shorten, show } from "./errors.js";
-import { serialise } from "./json.js";
+import { frozenParts, serialise } from "./json.js";
 
 /** The limits of the line protocol. The driver sets them before it loads a file. */
 export const limits = { stateBytes: 0, messagesPerEvent: 0 };
@@ -17,29 +17,59 @@ let savedText = "null";
 let messageCount = 0;
 let timerCallCount = 0;
 let logLineCount = 0;
+/** The node of the current call, or of the last one. @type {any} */
+let lastNode;
 /** @type {OnEffect | undefined} */
 let onEffect;
 
 /**
- * Calls `handler` for the parsed `request`, and returns the answer. `observer` is for traces.
- * @param {Function} handler @param {any[]} request @param {{ node: any, message: any, onEffect: OnEffect }} [observer]
+ * Calls `handler` for the parsed `request`, and returns the answer. `writeNode` serialises the node,
+ * and `observer` is for traces.
+ * @param {Function} handler @param {any[]} request @param {WriteNode} writeNode @param {Observer} [observer]
  */
-export function runHandler(handler, request, observer) {
+export function runHandler(handler, request, writeNode, observer) {
   const node = request[1];
   const id = node.id;
-  const peerNames = node.peers.slice();
+  const peerNames = frozenParts.has(node.peers) ? node.peers : node.peers.slice();
   effects = "";
   savedText = "null";
   messageCount = timerCallCount = logLineCount = 0;
   onEffect = observer?.onEffect;
+  lastNode = node;
 
   peers = peerNames;
-  handler(observer ? observer.node : node, request[2], observer ? observer.message : request[3]);
+  if (observer) handler(...observer.arguments);
+  else handler(node, request[2], request[3]);
   peers = undefined;
 
   if (node.id !== id) refuse("identity", "node.id");
-  if (!isSameList(node.peers, peerNames)) refuse("identity", "node.peers");
-  return `[${serialise(node, "node", limits.stateBytes)},${savedText},[${effects.slice(1)}]]`;
+  if (node.peers !== peerNames && !isSameList(node.peers, peerNames)) refuse("identity", "node.peers");
+  return `[${writeNode(node, limits.stateBytes)},${savedText},[${effects.slice(1)}]]`;
+}
+
+/** Returns `node` as JSON. @type {WriteNode} */
+export function serialiseNode(node, bytesMax) {
+  return serialise(node, "node", bytesMax);
+}
+
+/** Returns what the last handler has printed, and the node as it left it, if that can be shown. */
+export function remainsOfHandler() {
+  const printed = JSON.parse(`[${effects.slice(1)}]`).filter((/** @type {any[]} */ effect) => effect[0] === "log");
+  /** @type {{ console: string[], node?: string }} */
+  const remains = { console: printed.map((/** @type {any[]} */ effect) => effect[1]) };
+  try {
+    const text = JSON.stringify(lastNode, showLoss);
+    if (3 * text.length <= limits.stateBytes) remains.node = text;
+  } catch {
+    // The node has a cycle, which its error names.
+  }
+  return remains;
+}
+
+/** Describes a `value` that JSON would silently change. @param {string} _key @param {any} value */
+function showLoss(_key, value) {
+  const isLost = value instanceof Set || value instanceof Map || (typeof value === "number" && !Number.isFinite(value));
+  return isLost ? show(value) : value;
 }
 
 /** Forgets a handler that did not return. */
@@ -94,10 +124,15 @@ function log(...values) {
   effects += `,["log",${JSON.stringify(shorten(text, LOG_LENGTH_MAX))}]`;
 }
 
+/** @param {any} condition @param {any[]} values */
+function assert(condition, ...values) {
+  if (!condition) log("Assertion failed:", ...values);
+}
+
 /** The globals that the host adds. */
 export const hostFunctions = {
   send, setTimer, cancelTimer, save,
-  console: { log, info: log, debug: log, warn: log, error: log },
+  console: { log, info: log, debug: log, warn: log, error: log, trace: log, dir: log, table: log, assert },
 };
 
 /** @param {string} caller @param {any} name */

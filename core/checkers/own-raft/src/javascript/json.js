@@ -7,6 +7,11 @@ const { getPrototypeOf, keys } = Object;
 const OBJECT_PROTOTYPE = Object.prototype;
 const ARRAY_PROTOTYPE = Array.prototype;
 const DEPTH_MAX = 32;
+const NUMBER_FIELDS = [
+  "term", "command", "commitIndex", "lastLogIndex", "lastLogTerm", "prevLogIndex", "prevLogTerm", "leaderCommit",
+  "index", "matchIndex", "n1", "n2", "n3", "n4", "n5",
+];
+const PREPARED_NUMBERS = 32;
 
 /**
  * The JSON of common strings, and the same with a comma before it and a colon after it.
@@ -14,7 +19,14 @@ const DEPTH_MAX = 32;
  */
 const quoted = { __proto__: null };
 /** @type {Record<string, string | null>} */
-const fieldPrefixes = { __proto__: null };
+export const fieldPrefixes = { __proto__: null };
+/** The JSON of the objects that `sharing.js` has frozen. @type {Map<object, string>} */
+export const frozenParts = new Map();
+/**
+ * The JSON of the commonest fields with their values, such as `,"term":3`. Each concatenation copies
+ * a string, so these save more than they cost. @type {Record<string, string[] | undefined>}
+ */
+const numberPieces = Object.create(null);
 let isSuspect = false;
 
 /**
@@ -23,8 +35,13 @@ let isSuspect = false;
  */
 export function prepareWords(words) {
   for (const word of words) {
+    // Assigning this key would change an object's prototype.
+    if (word === "__proto__") continue;
     quoted[word] = stringify(word);
     fieldPrefixes[word] = `,${quoted[word]}:`;
+  }
+  for (const name of NUMBER_FIELDS) {
+    numberPieces[name] = Array.from({ length: PREPARED_NUMBERS }, (_, number) => `,"${name}":${number}`);
   }
 }
 
@@ -45,6 +62,14 @@ export function serialise(value, name, bytesMax) {
   return text;
 }
 
+/** Returns a field of a node as JSON, or undefined if it needs `serialise`. @param {any} value */
+export function writeField(value) {
+  if (typeof value === "string") return quoted[value] ?? stringify(value);
+  isSuspect = false;
+  const text = write(value, 1);
+  return isSuspect ? undefined : text;
+}
+
 /**
  * Returns `value` as JSON, or sets `isSuspect`. Most of a test's time is spent here. This is faster
  * than QuickJS's own `JSON.stringify`, although it checks the value too.
@@ -53,28 +78,40 @@ export function serialise(value, name, bytesMax) {
 function write(value, depth) {
   if (typeof value === "object" && value !== null && depth < DEPTH_MAX && !isSuspect) {
     const prototype = getPrototypeOf(value);
-    let text = "";
-    if (prototype === OBJECT_PROTOTYPE) {
+    if (prototype === ARRAY_PROTOTYPE) {
+      const length = value.length;
+      if (keys(value).length === length) {
+        if (length === 0) return "[]";
+        const items = [];
+        for (let index = 0; index < length; index++) {
+          const item = value[index];
+          items[index] = typeof item === "string" ? quoted[item] ?? stringify(item) : frozenParts.get(item) ?? write(item, depth + 1);
+        }
+        return "[" + items.join() + "]";
+      }
+    } else if (prototype === OBJECT_PROTOTYPE || isDataClass(prototype)) {
+      let text = "";
       for (const key in value) {
         const field = value[key];
-        const prefix = fieldPrefixes[key] ?? `,${stringify(key)}:`;
-        if (typeof field === "number" && field - field === 0) text += prefix + field;
-        else if (typeof field === "string") text += prefix + (quoted[field] ?? stringify(field));
-        else if (field !== undefined) text += prefix + write(field, depth + 1);
+        if (typeof field === "number") {
+          text += numberPieces[key]?.[field] ?? prefixOf(key) + write(field, depth);
+        } else if (typeof field === "string") {
+          text += (fieldPrefixes[key] ?? prefixOf(key)) + (quoted[field] ?? stringify(field));
+        } else if (field !== undefined) {
+          text += (fieldPrefixes[key] ?? prefixOf(key)) + (frozenParts.get(field) ?? write(field, depth + 1));
+        }
       }
       return "{" + text.slice(1) + "}";
-    }
-    if (prototype === ARRAY_PROTOTYPE && keys(value).length === value.length) {
-      for (let index = 0; index < value.length; index++) {
-        const item = value[index];
-        text += "," + (typeof item === "string" ? quoted[item] ?? stringify(item) : write(item, depth + 1));
-      }
-      return "[" + text.slice(1) + "]";
     }
   }
   if (value === null || typeof value === "boolean" || Number.isFinite(value)) return "" + value;
   isSuspect = true;
   return "";
+}
+
+/** Returns the JSON that comes between two values of an object. @param {string} key */
+function prefixOf(key) {
+  return fieldPrefixes[key] ?? `,${stringify(key)}:`;
 }
 
 /**
@@ -110,8 +147,20 @@ function nameOfLoss(value) {
 
   const prototype = getPrototypeOf(value);
   if (prototype === OBJECT_PROTOTYPE || prototype === ARRAY_PROTOTYPE || prototype === null) return undefined;
+  if (isDataClass(prototype)) return undefined;
   const type = value[Symbol.toStringTag] ?? value.constructor?.name;
   return type && type !== "Object" ? `new ${type}` : "Object.create(…)";
+}
+
+/**
+ * Returns whether `prototype` is that of a class without methods, whose instances JSON can hold.
+ * @type {(prototype: any) => boolean}
+ */
+function isDataClass(prototype) {
+  if (prototype === null || !Object.hasOwn(prototype, "constructor")) return false;
+  if (Reflect.ownKeys(prototype).some((key) => key !== "constructor")) return false;
+  const parent = getPrototypeOf(prototype);
+  return parent === OBJECT_PROTOTYPE || isDataClass(parent);
 }
 
 /** @param {string} text */

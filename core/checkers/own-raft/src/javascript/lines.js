@@ -4,6 +4,15 @@ export const COMMENT_OR_STRING = /\/\/.*|\/\*[^]*?\*\/|"(?:\\.|[^"\\\n])*"|'(?:\
 // A brace after one of these begins an object, not a block.
 const BEFORE_OBJECT = /(?:[(,=:[?|&.]|\breturn)\s*$/;
 
+// An operator at the end of a line, or at the start of the next, joins the two.
+const OPEN_END = /(?:=|&&|\|\||\?)\s*$/;
+const OPEN_START = /^\s*(?:&&|\|\||[?:.])/;
+const COMPARED_WORD = /(?:[=!]==?|\bcase)\s*(["'])(\w+)\1/g;
+/** The number of lines after a statement's first one in which its fields are looked for. */
+const STATEMENT_LINES_MAX = 12;
+
+/** The file's lines. @type {string[]} */
+let sourceLines = [];
 /** The file's lines without comments and strings. @type {string[]} */
 let codeLines = [];
 /** For each line, the line on which its statement begins. @type {number[]} */
@@ -11,6 +20,7 @@ let statementLines = [];
 
 /** Prepares the other functions of this module for `source`. @param {string} source */
 export function indexLines(source) {
+  sourceLines = source.split("\n");
   codeLines = source.trimEnd().replace(COMMENT_OR_STRING, (text) => text.replace(/.+/g, " ")).split("\n");
   statementLines = [];
 
@@ -18,11 +28,13 @@ export function indexLines(source) {
   /** @type {Line[]} */
   const open = [];
   for (const [index, text] of codeLines.entries()) {
-    statementLines.push(open.at(-1) ?? index + 1);
+    const continues = index > 0 && (OPEN_END.test(codeLines[index - 1]) || OPEN_START.test(text));
+    const first = open.at(-1) ?? (continues ? statementLines[index - 1] : index + 1);
+    statementLines.push(first);
     for (const { 0: bracket, index: column } of text.matchAll(/[()[\]{}]/g)) {
       if (")]}".includes(bracket)) open.pop();
       else if (bracket === "{" && !BEFORE_OBJECT.test(text.slice(Math.max(column - 20, 0), column))) open.push(undefined);
-      else open.push(open.at(-1) ?? index + 1);
+      else open.push(open.at(-1) ?? first);
     }
   }
 }
@@ -30,6 +42,11 @@ export function indexLines(source) {
 /** Returns the code on a line. @param {Line} line */
 export function lineText(line) {
   return codeLines[/** @type {number} */ (line) - 1] ?? "";
+}
+
+/** Returns the file without its comments and strings. */
+export function wholeCode() {
+  return codeLines.join("\n");
 }
 
 /** Returns the number of the file's last line. */
@@ -51,6 +68,25 @@ export function statementLine(line) {
  */
 export function lineOfName(name, start) {
   return findLine(new RegExp(`(?<![\\w$])(?<![^.]\\.)${RegExp.escape(name)}(?![\\w$])`), start);
+}
+
+/**
+ * Returns the first line near `start` that names the field `key`, or else `start`.
+ * @param {string} key @param {number} start
+ */
+export function lineOfKey(key, start) {
+  const line = findLine(new RegExp(`[.{,]\\s*${RegExp.escape(key)}(?![\\w$])`), start);
+  return line !== undefined && line <= start + STATEMENT_LINES_MAX ? line : start;
+}
+
+/** Returns each string with which the file compares a value, with its line. */
+export function comparedWords() {
+  const words = [];
+  for (const [index, text] of sourceLines.entries()) {
+    if (!/[=!]=|case/.test(codeLines[index] ?? "")) continue;
+    for (const match of text.matchAll(COMPARED_WORD)) words.push([match[2], index + 1]);
+  }
+  return words;
 }
 
 /**

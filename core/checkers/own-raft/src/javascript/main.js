@@ -5,13 +5,14 @@
 // each call is repeated in a fresh instance, and the two answers must be equal.
 import { codeError, explain, refuse, student } from "./errors.js";
 import { explainAssignment, explainBuiltInWrite, explainFrozenWrite, freezeAll, isStateless } from "./globals.js";
-import { abandonHandler, hostFunctions, limits, runHandler } from "./host.js";
+import { abandonHandler, hostFunctions, limits, remainsOfHandler, runHandler, serialiseNode } from "./host.js";
 import { prepareWords } from "./json.js";
-import { indexLines } from "./lines.js";
+import { indexLines, lineText, wholeCode } from "./lines.js";
 import { endlessLine, instantiateWithCounters } from "./loops.js";
 import { sealRealm } from "./realm.js";
+import { allowsSharing, noteWrites, serialiseAndKeep, shareRequest } from "./sharing.js";
 import { checkSyntax, compile, findTopLevelNames, identifiersOf, normalise } from "./source.js";
-import { traceCall } from "./trace.js";
+import { markStatements, traceCall } from "./trace.js";
 
 const NODE_IDS = ["id", "peers", "n1", "n2", "n3", "n4", "n5"];
 
@@ -19,7 +20,10 @@ const NODE_IDS = ["id", "peers", "n1", "n2", "n3", "n4", "n5"];
 let topLevelNames = [];
 /** @type {() => Instance} */
 let instantiate;
+/** @type {(() => Instance) | undefined} */
+let instantiateMarked;
 let mayHideState = false;
+let mayShare = false;
 /** The instance that serves the calls, and the first values of its variables. @type {Instance} */
 let kept;
 /** @type {any[]} */
@@ -35,7 +39,7 @@ export function perform(operation, text) {
   if (operation === 0) return call(text);
 
   reset();
-  return JSON.stringify([load, trace, countLoops, endlessLine][operation - 1](text) ?? null);
+  return JSON.stringify([load, trace, countLoops, endlessLine, remainsOfHandler][operation - 1](text) ?? null);
 }
 
 function reset() {
@@ -57,6 +61,7 @@ function load(text) {
     topLevelNames = findTopLevelNames(student.source);
     instantiate = compile(student.source, topLevelNames);
     mayHideState = !isStateless(renewKeptInstance(), student.source);
+    mayShare = !mayHideState && allowsSharing(wholeCode());
     return student.refusal;
   } catch (thrown) {
     return explainBuiltInWrite(explain(thrown));
@@ -72,7 +77,30 @@ function renewKeptInstance() {
 
 /** @param {string} line */
 function call(line) {
+  // The steps of a call with sharing depend on earlier calls. So a call that follows an interrupt,
+  // and whose steps the driver counts exactly, does without.
+  const writeNode = isClean && mayShare ? serialiseAndKeep : serialiseNode;
+  const shared = isClean && mayShare ? shareRequest(line) : undefined;
+  if (shared === undefined) return callUnshared(line, writeNode);
+
+  isClean = false;
+  try {
+    const answer = runHandler(kept.handlers[shared[0]], shared, writeNode);
+    isClean = student.refusal === undefined && kept.has(keptValues);
+    if (isClean) return answer;
+  } catch {
+    // The handler has written to a frozen field, or has an error that the repeated call explains.
+  }
+
+  const answer = callUnshared(line, writeNode);
+  if (isClean) noteWrites(line, answer);
+  return answer;
+}
+
+/** @param {string} line @param {WriteNode} writeNode */
+function callUnshared(line, writeNode) {
   let error;
+  let remains;
   try {
     if (!isClean) {
       reset();
@@ -80,26 +108,33 @@ function call(line) {
     }
     isClean = false;
 
-    const answer = run(kept, line);
-    if (!kept.has(keptValues)) error = findAssignment(line);
+    const answer = run(kept, line, writeNode);
+    if (!kept.has(keptValues)) {
+      remains = remainsOfHandler();
+      error = findAssignment(line);
+    }
     if (!error && mayHideState && run(instantiate(), line) !== answer) error = codeError("hidden_state", "");
     error ??= student.refusal;
     if (!error) {
       isClean = true;
       return answer;
     }
+    remains ??= remainsOfHandler();
   } catch (thrown) {
-    error = diagnose(explain(thrown), line);
+    // The diagnosis repeats the call, which replaces what it has left.
+    error = explain(thrown);
+    if (error.kind !== "missing_handler") remains = remainsOfHandler();
+    error = diagnose(error, line);
   }
-  return JSON.stringify(error);
+  return JSON.stringify({ ...error, ...remains });
 }
 
-/** @param {Instance} instance @param {string} line */
-function run(instance, line) {
+/** @param {Instance} instance @param {string} line @param {WriteNode} [writeNode] */
+function run(instance, line, writeNode = serialiseNode) {
   const request = JSON.parse(line);
   const handler = instance.handlers[request[0]];
   if (typeof handler !== "function") refuse("missing_handler", request[0]);
-  return runHandler(handler, request);
+  return runHandler(handler, request, writeNode);
 }
 
 /**
@@ -118,6 +153,7 @@ function findAssignment(line) {
  */
 function diagnose(error, line) {
   reset();
+  if (error.error === "TypeError: not a function") return explainMissingMethod(error, line);
   if (error.kind === "exception") {
     /** @type {Run} */
     const repeat = (instance) => run(instance, line);
@@ -127,14 +163,38 @@ function diagnose(error, line) {
   // The node is checked after the handler has returned, so only a trace has the line.
   const field = /^node\.([^.[ ]+)/.exec(error.error)?.[1];
   if (field && error.line === undefined) {
-    error.line = trace(line).changes.findLast((change) => change.target === field)?.lines[0];
+    const lines = trace(line).changes.findLast((change) => change.target === field)?.lines ?? [];
+    return codeError(error.kind, error.error, lines[0], lines.slice(1));
   }
   return error;
 }
 
+/**
+ * Returns the `error` of calling something that is no function, with its name if that can be told.
+ * @param {CodeError} error @param {string} line
+ */
+function explainMissingMethod(error, line) {
+  const calls = [...lineText(error.line).matchAll(/([\w$.]*\.([\w$]+))\s*\(/g)];
+  const missing = trace(line).reads.findLast((read) => read.value === undefined)?.path.at(-1);
+  const isUnknown = (/** @type {RegExpExecArray} */ call) => {
+    const owner = /** @type {any} */ (globalThis)[call[1].slice(0, -call[2].length - 1)];
+    return owner !== undefined && typeof owner[call[2]] !== "function";
+  };
+
+  const isOnlyCall = calls.length === 1 && lineText(error.line).match(/[\w$]\(/g)?.length === 1;
+  const call = calls.find((candidate) => candidate[2] === missing) ?? calls.find(isUnknown) ?? (isOnlyCall ? calls[0] : undefined);
+  return call ? { ...error, error: `TypeError: ${call[1]} is not a function` } : error;
+}
+
 /** @param {string} line */
 function trace(line) {
-  return traceCall(instantiate(), JSON.parse(line));
+  try {
+    instantiateMarked ??= compile(markStatements(student.source), topLevelNames);
+  } catch {
+    // A mark has landed where no statement may stand.
+    instantiateMarked = instantiate;
+  }
+  return traceCall(instantiateMarked(), JSON.parse(line));
 }
 
 /** Repeats the call `line` for `endlessLine`, or only the top level if `line` is empty. @param {string} line */

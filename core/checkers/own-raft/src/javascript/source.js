@@ -1,4 +1,5 @@
 // Compiles the student's file as the body of a function. QuickJS is the only parser.
+import { findUnpairedBracket } from "./brackets.js";
 import { explain, refuse } from "./errors.js";
 import { lineText } from "./lines.js";
 import { evaluate } from "./realm.js";
@@ -23,6 +24,10 @@ export function checkSyntax(source) {
     const keyword = /(?:^|;)\s*(import|export)\b/.exec(lineText(error.line))?.[1];
     if (keyword) refuse("module", keyword, error.line);
     if (/\bawait\s/.test(lineText(error.line))) refuse("asynchronous", "await", error.line);
+
+    // The search knows no regular expressions or templates, and the parser names a quote best.
+    const unpaired = error.kind === "exception" && !/string|regexp|comment/.test(error.error) && findUnpairedBracket();
+    if (unpaired && unpaired.line <= (error.line ?? Infinity)) refuse(unpaired.kind, unpaired.bracket, unpaired.line);
     refuse(error.kind === "exception" ? "syntax" : error.kind, error.error.replace(/^SyntaxError: /, ""), error.line);
   }
 

@@ -1,21 +1,38 @@
-// Repeats a call with proxies around the node and the message, to see which lines had an effect.
-import { currentFrames, show } from "./errors.js";
-import { runHandler } from "./host.js";
+// Repeats a call with proxies around its arguments, to see what each line read and changed.
+import { currentFrames, isCalledByStudent, shorten, show } from "./errors.js";
+import { runHandler, serialiseNode } from "./host.js";
+import { comparedWords, lineOfKey, statementLine } from "./lines.js";
 import { collectObjects } from "./realm.js";
 
+const COMPUTED_KEY = /^(-?\d|n\d$|NaN$|undefined$)/;
 const CHANGES_MAX = 2000;
+const READS_MAX = 500;
+const VALUE_LENGTH_MAX = 60;
+/** The number of an object's fields that are offered in place of a missing one. */
+const FIELDS_MAX = 40;
 // The global is removed before any call.
 const NativeProxy = Proxy;
+
+/**
+ * Returns `source` with a call at the start of each condition and declaration. QuickJS notes its
+ * position only at some operations, and would give their reads the line of the statement before.
+ * @param {string} source
+ */
+export function markStatements(source) {
+  return source.replace(/^[ \t}]*(?:else )?(?:if|switch|while) ?\(/gm, "$&isNaN(), ").replace(/^[ \t]+(?=(?:const|let) )/gm, "$&;isNaN();");
+}
 
 /**
  * Returns the `Trace` of the parsed `request`, also if its handler fails.
  * @param {Instance} instance @param {any[]} request
  */
 export function traceCall(instance, request) {
-  const [name, node, , message] = request;
+  const [name, node, second, message] = request;
   const handler = instance.handlers[name];
-  /** @type {{ target: string, key: string, lines: number[] }[]} */
+  /** @type {{ target: string, key: string, lines: number[], reads_before: number }[]} */
   const changes = [];
+  /** @type {Read[]} */
+  const reads = [];
   // For each change and each read of the message, the function that the handler had called.
   /** @type {(string | undefined)[]} */
   const changers = [];
@@ -23,18 +40,26 @@ export function traceCall(instance, request) {
   const readers = [];
 
   /** @type {OnEffect} */
-  const record = (target, key) => {
+  const onEffect = (target, key) => {
     if (changes.length === CHANGES_MAX) return;
     const frames = currentFrames();
-    changes.push({ target, key, lines: frames.map((frame) => frame.line) });
+    changes.push({ target, key, lines: frames.map((frame) => frame.line), reads_before: reads.length });
     changers.push(frames.at(-2)?.name);
   };
-  const onRead = () => {
+  /** @type {OnRead} */
+  const onRead = (object, path) => {
+    if (reads.length === READS_MAX) return;
     const frames = currentFrames();
-    if (frames.length > 0) readers.push(frames.at(-2)?.name);
+    if (frames.length === 0) return;
+
+    if (path[0] === "message") readers.push(frames.at(-2)?.name);
+    if (isCalledByStudent("readTrap")) addRead(reads, object, path, frames[0].line);
   };
+
+  const watch = watcher(onEffect, onRead);
   try {
-    runHandler(handler, request, { node: watchChanges(node, record), message: watchReads(message, onRead), onEffect: record });
+    const values = [watch(node, ["node"]), watch(second, ["saved"]), watch(message, ["message"])];
+    runHandler(handler, request, serialiseNode, { arguments: values, onEffect });
   } catch {
     // The changes up to the error are still of use.
   }
@@ -46,25 +71,37 @@ export function traceCall(instance, request) {
   if (name === "onTimer" && new Set(changers).size === 1) delegate = changers[0];
   const functions = [...collectObjects(instance.read(), new Set())].filter((value) => typeof value === "function");
   const responsible = functions.find((candidate) => delegate && candidate.name === delegate) ?? handler;
-  return { handler_line: responsible?.lineNumber, changes };
-}
-
-/** @param {any} message @param {() => void} onRead */
-function watchReads(message, onRead) {
-  if (Object(message) !== message) return message;
-  return new NativeProxy(message, {
-    get(target, key) {
-      onRead();
-      return target[key];
-    },
-  });
+  return { handler_line: responsible?.lineNumber, changes, reads, compared_words: comparedWords() };
 }
 
 /**
- * Returns a proxy of `node` that calls `record` with the field and the key of each real change.
- * @param {any} node @param {OnEffect} record
+ * Adds the read of the last key of `path` from `object`, by the statement on `line`.
+ * @param {Read[]} reads @param {any} object @param {string[]} path @param {number} line
  */
-function watchChanges(node, record) {
+function addRead(reads, object, path, line) {
+  const key = path[path.length - 1];
+  const value = object[key];
+  if (typeof value === "function") return;
+
+  // An index or a node's name is computed, and so is not in the text.
+  const keyLine = COMPUTED_KEY.test(key) ? line : lineOfKey(key, line);
+  /** @type {Read} */
+  const read = { path: path.map((part) => shorten(part, VALUE_LENGTH_MAX)), line: keyLine, statement: statementLine(keyLine) };
+  if (value === undefined) {
+    const fields = Array.isArray(object) ? Object.getOwnPropertyNames(Array.prototype) : Object.keys(object).slice(0, FIELDS_MAX);
+    read.fields = fields.map((field) => shorten(field, VALUE_LENGTH_MAX));
+  } else {
+    read.value = shorten(typeof value === "string" ? JSON.stringify(value) : show(value), VALUE_LENGTH_MAX);
+  }
+  reads.push(read);
+}
+
+/**
+ * Returns a function that wraps a value at a path in a proxy. The proxy reports each read, and the
+ * field and the key of each real change to the node.
+ * @param {OnEffect} onEffect @param {OnRead} onRead
+ */
+function watcher(onEffect, onRead) {
   const proxies = new Map();
   const originals = new Map();
 
@@ -74,15 +111,31 @@ function watchChanges(node, record) {
     // The methods of other objects, such as a Set, do not work on a proxy.
     const isPlain = Array.isArray(object) || Object.getPrototypeOf(object) === Object.prototype;
     if (!isPlain || Object.isFrozen(object)) return object;
-    if (proxies.has(object)) return proxies.get(object);
 
+    // A value that the handler moves into the node, such as the saved log, belongs to it from then on.
+    const known = proxies.get(object);
+    if (known) {
+      if (path[0] === "node" && known.path[0] !== "node") known.path = path;
+      return known.proxy;
+    }
+
+    const watched = { path, proxy: object };
     /** @type {(key: string | symbol) => void} */
     const recordAt = (key) => {
-      const [field, keyInField = ""] = [...path, String(key)];
-      record(field, keyInField);
+      const [root, field, keyInField = ""] = [...watched.path, String(key)];
+      if (root === "node") onEffect(field, keyInField);
     };
-    const proxy = new NativeProxy(object, {
-      get: (target, key) => watch(target[key], [...path, String(key)]),
+    watched.proxy = new NativeProxy(object, {
+      get: function readTrap(target, key) {
+        // The reads of an iterator have no line of their own.
+        if (key === Symbol.iterator && Array.isArray(target)) {
+          return () => target.entries().map(([index, item]) => watch(item, [...watched.path, String(index)]));
+        }
+
+        const inner = [...watched.path, String(key)];
+        if (typeof key === "string" && key !== "toJSON") onRead(target, inner);
+        return watch(target[key], inner);
+      },
       set(target, key, value) {
         const old = target[key];
         if (typeof old !== typeof value || show(old) !== show(value)) recordAt(key);
@@ -93,9 +146,9 @@ function watchChanges(node, record) {
         return Reflect.deleteProperty(target, key);
       },
     });
-    proxies.set(object, proxy);
-    originals.set(proxy, object);
-    return proxy;
+    proxies.set(object, watched);
+    originals.set(watched.proxy, object);
+    return watched.proxy;
   };
-  return watch(node, []);
+  return watch;
 }

@@ -19,7 +19,11 @@ fn each_case_gives_its_error() {
             assert_eq!(program.call(START)?, first, "{}", case.name);
             Ok(())
         });
-        let error = json!(result.err());
+        let error = json!(result.err().map(|it| CodeError {
+            error: it.error,
+            line: it.line,
+            ..CodeError::of(it.kind)
+        }));
         if error != case.error {
             wrong.push(format!("{}: {error} instead of {}", case.name, case.error));
         }

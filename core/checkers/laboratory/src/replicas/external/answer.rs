@@ -40,9 +40,48 @@ pub(super) enum TimerEffect {
     Cancel,
 }
 
+/// The part of a failed call that a report can still show.
+#[derive(Debug, Default)]
+pub(super) struct Remains {
+    pub json: Option<String>,
+    pub console: Vec<String>,
+}
+
+impl Remains {
+    pub fn of_error(error: &CodeError) -> Self {
+        Self::new(error.node.as_deref(), error.console.iter().map(String::as_str))
+    }
+
+    /// Reads what it can from the `line` of an invalid answer.
+    pub fn of_answer(line: &str) -> Self {
+        let Some([json, _, effects]) = split_array(line) else { return Self::default() };
+        let effects: Vec<Value> = serde_json::from_str(effects).unwrap_or_default();
+        let printed = effects.iter().filter(|effect| effect[0] == "log");
+        Self::new(Some(json), printed.filter_map(|effect| effect[1].as_str()))
+    }
+
+    fn new<'a>(json: Option<&str>, console: impl Iterator<Item = &'a str>) -> Self {
+        let is_node = |json: &&str| {
+            json.len() <= limits::STATE_BYTES
+                && serde_json::from_str::<Value>(json).is_ok_and(|node| node.is_object())
+        };
+        let console = console.take(CONSOLE_LINES_MAX);
+        Self {
+            json: json.filter(is_node).map(str::to_owned),
+            console: console.map(|text| truncate_chars(text, CONSOLE_CHARACTERS_MAX)).collect(),
+        }
+    }
+}
+
 impl Answer {
     /// Reads the `line` with which the node `id` has answered. `names` are those of all nodes.
-    pub fn parse(line: &str, id: usize, names: &[String]) -> Result<Self, Box<Finding>> {
+    /// Many calls change nothing, and the node's `last` answer then saves reading it again.
+    pub fn parse(
+        line: &str,
+        id: usize,
+        names: &[String],
+        last: Option<&Self>,
+    ) -> Result<Self, Box<Finding>> {
         let malformed = || {
             let line = truncate_chars(line.trim(), 120);
             let headline = text!(
@@ -69,23 +108,20 @@ impl Answer {
             );
             return Err(invalid(id, headline, Blame::Missing));
         }
-        let node: Value = serde_json::from_str(json).map_err(|_| malformed())?;
         let effects: Option<Vec<Value>> = serde_json::from_str(effects).map_err(|_| malformed())?;
-
-        let fields = Fields::of_node(&node, id);
-        check_identity(&fields, id, names)?;
-        let mut answer = Self {
-            json: json.into(),
-            state: Rc::new(read_state(&fields, names)?),
-            saved: (saved != "null").then(|| saved.into()),
-            line_length: line.len(),
-            ..Self::default()
+        let mut answer = match last {
+            Some(last) if *last.json == *json && last.replication_problem.is_none() => Self {
+                json: Rc::clone(&last.json),
+                state: Rc::clone(&last.state),
+                ..Self::default()
+            },
+            _ => {
+                let node = serde_json::from_str(json).map_err(|_| malformed())?;
+                Self::of_node(json, &Fields::of_node(&node, id), id, names)?
+            }
         };
-        if node.get("log").is_none() {
-            answer.replication_problem = Some(*fields.wrong("log", text!("an array", "数组")));
-        } else if let Err(problem) = fields.number("commitIndex") {
-            answer.replication_problem = Some(*problem);
-        }
+        answer.saved = (saved != "null").then(|| saved.into());
+        answer.line_length = line.len();
 
         for effect in effects.iter().flatten() {
             answer.add_effect(effect, id, names)?;
@@ -104,6 +140,23 @@ impl Answer {
         };
         (&self.json, &self.saved, self.timers) == (&other.json, &other.saved, other.timers)
             && sorted_messages(self) == sorted_messages(other)
+    }
+
+    /// Returns an answer without effects, whose node has this `json` and these `fields`.
+    fn of_node(
+        json: &str,
+        fields: &Fields,
+        id: usize,
+        names: &[String],
+    ) -> Result<Self, Box<Finding>> {
+        check_identity(fields, id, names)?;
+        let state = Rc::new(read_state(fields, names)?);
+        let problem = match fields.get("log") {
+            None => Some(fields.wrong("log", text!("an array", "数组"))),
+            Some(_) => fields.number("commitIndex").err(),
+        };
+        let replication_problem = problem.map(|problem| *problem);
+        Ok(Self { json: json.into(), state, replication_problem, ..Self::default() })
     }
 
     fn add_effect(

@@ -1,20 +1,34 @@
 //! Finds the line of a student's code that is to blame for a finding, by tracing one call again.
 
-use super::call::{Call, Input};
+use super::call::Call;
 use super::cluster::Cluster;
 use super::finding::{Blame, Finding};
 use switchyard_diagram::{Text, text};
 use switchyard_own_raft::{Change, CodeLine, NodeState, Rule, Trace};
 
-/// Returns the line to blame for `finding`, which the last call of `cluster` has caused.
-pub(super) fn find_line(cluster: &Cluster, finding: &Finding) -> Option<CodeLine> {
-    let position = cluster.calls.len().checked_sub(1)?;
+/// The maximum number of callers that a program may name for an error.
+const CALLERS_MAX: usize = 40;
+
+/// A line to blame.
+pub(super) enum Blamed {
+    /// The statement that had the wrong effect.
+    Statement(CodeLine),
+    /// The first line of a function that lacks the right one.
+    Function(CodeLine),
+}
+
+/// Returns the line to blame for `finding`, which the call at `position` has caused.
+pub(super) fn find_line(cluster: &Cluster, position: usize, finding: &Finding) -> Option<Blamed> {
     let site = Site { cluster, position };
     match &finding.blame {
         Blame::Nothing => None,
         Blame::Error(error) => {
             let name = site.name();
-            Some(site.line(&[error.line?], text!("failed on {name}", "在 {name} 上出错"))?)
+            let mut lines = vec![error.line?];
+            lines.extend(error.callers.iter().take(CALLERS_MAX));
+            // A callback and the call that it is passed to share a line.
+            lines.dedup();
+            site.line(&lines, text!("failed on {name}", "在 {name} 上出错"))
         }
         Blame::Unsaved(field) => find_unsaved_line(site, field),
         _ => {
@@ -45,7 +59,7 @@ impl Site<'_> {
     }
 
     /// Returns the statement that had the effect of which `finding` complains, if one had.
-    fn find_statement(&self, trace: &Trace, finding: &Finding) -> Option<CodeLine> {
+    fn find_statement(&self, trace: &Trace, finding: &Finding) -> Option<Blamed> {
         let name = self.name();
         let last = |matches: &dyn Fn(&Change) -> bool| trace.changes.iter().rfind(|it| matches(it));
 
@@ -95,7 +109,7 @@ impl Site<'_> {
     }
 
     /// Returns the statement that gave the node a role in which it needs `timer`, if one did.
-    fn find_role_change(&self, trace: &Trace, finding: &Finding, timer: &str) -> Option<CodeLine> {
+    fn find_role_change(&self, trace: &Trace, finding: &Finding, timer: &str) -> Option<Blamed> {
         if finding.rule != Rule::TimerRuns || self.call().before.role == self.call().after().role {
             return None;
         }
@@ -109,36 +123,28 @@ impl Site<'_> {
         self.line(&change.lines, effect)
     }
 
-    fn handler_line(&self, trace: &Trace) -> Option<CodeLine> {
-        let Text { en, zh } = self.describe_time();
+    fn handler_line(&self, trace: &Trace) -> Option<Blamed> {
+        let Text { en, zh } = self.cluster.describe_time(self.position);
         let name = self.name();
         let note = text!(
             "{en}, {name} ran this function. A statement is missing, or a condition skips it.",
             "{zh}，{name} 执行了这个函数。其中缺少某条语句，或者它被某个条件跳过了。"
         );
-        Some(CodeLine { number: trace.handler_line?, callers: Vec::new(), note })
+        Some(Blamed::Function(CodeLine { number: trace.handler_line?, callers: Vec::new(), note }))
     }
 
     /// Returns the first of `lines`, whose callers follow it, with a note about its `effect`.
-    fn line(&self, lines: &[u32], Text { en: effect, zh: zh_effect }: Text) -> Option<CodeLine> {
+    fn line(&self, lines: &[u32], Text { en: effect, zh: zh_effect }: Text) -> Option<Blamed> {
         let (number, callers) = lines.split_first()?;
-        let Text { en, zh } = self.describe_time();
+        let Text { en, zh } = self.cluster.describe_time(self.position);
         let note = text!("{en}, this line {effect}.", "{zh}，这一行{zh_effect}。");
-        Some(CodeLine { number: *number, callers: callers.to_vec(), note })
-    }
-
-    fn describe_time(&self) -> Text {
-        if matches!(self.call().input, Input::Start) {
-            return text!("At the start", "启动时");
-        }
-        let step = self.position + 1 - self.cluster.nodes.len();
-        text!("In step {step}", "在第 {step} 步")
+        Some(Blamed::Statement(CodeLine { number: *number, callers: callers.to_vec(), note }))
     }
 }
 
 /// Returns the line to blame for the loss of `field` at a `restart`. That is the last assignment to
 /// the field if nothing was saved after it, and otherwise the line that failed to restore it.
-fn find_unsaved_line(restart: Site, field: &'static str) -> Option<CodeLine> {
+fn find_unsaved_line(restart: Site, field: &'static str) -> Option<Blamed> {
     let name = restart.name();
     let differs = |before: &NodeState, after: &NodeState| match field {
         "term" => before.term != after.term,

@@ -42,6 +42,8 @@ pub(super) struct Call {
     /// The node's state before the call. Before a restart, it is the state that the crash ended.
     pub before: Rc<NodeState>,
     pub exchange: Rc<Exchange>,
+    /// The rule of speed that the call broke, if the run went on past it.
+    pub delay: Option<Box<Finding>>,
 }
 
 /// A call whose handler returned, as the rules about messages and timers see it.

@@ -3,10 +3,11 @@
 
 use super::answer::{Answer, TimerEffect};
 use super::call::{Call, Input, Packet};
-use super::finding::{Checked, Finding};
+use super::finding::{Blame, Checked, Finding};
 use super::handlers::Handlers;
 use super::message_rules::MessageRules;
 use super::state_rules::StateRules;
+use super::verified::VerifiedIndexes;
 use crate::replicas::network::{Envelope, Network};
 use crate::replicas::step::{MessageRef, replica_name};
 use crate::replicas::{Host, Step};
@@ -14,7 +15,8 @@ use std::rc::Rc;
 use switchyard_base::clock::Duration;
 use switchyard_base::ids::ReplicaId;
 use switchyard_consensus::ReplicaSet;
-use switchyard_own_raft::{NodeState, Role, Stage, Timer};
+use switchyard_diagram::{Text, text};
+use switchyard_own_raft::{NodeState, Role, Rule, Stage, Timer};
 
 /// The number of commands after which a walk offers no more. A correct node that repairs one entry
 /// per heartbeat must still be able to catch up.
@@ -25,6 +27,8 @@ const COMMANDS_MAX: u64 = 24;
 pub(super) enum Checks {
     /// The rules of the stage, and its safety properties.
     Rules,
+    /// Those rules without the ones of speed.
+    RequiredRules,
     /// The safety properties alone.
     Properties,
 }
@@ -47,6 +51,7 @@ pub(super) struct Cluster<'a> {
     network: Network<Packet>,
     state_rules: StateRules,
     pub message_rules: MessageRules,
+    verified: VerifiedIndexes,
     /// The number of commands so far, which is also the value of the last one.
     pub command_count: u64,
     /// Every call so far, beginning with the start of each node.
@@ -69,6 +74,7 @@ impl<'a> Cluster<'a> {
             network: Network::new(false),
             state_rules: StateRules::new(stage, Rc::clone(&names)),
             message_rules: MessageRules::new(count),
+            verified: VerifiedIndexes::new(count),
             names,
             command_count: 0,
             calls: Vec::new(),
@@ -91,6 +97,15 @@ impl<'a> Cluster<'a> {
     /// Returns the number of calls after the starts.
     pub fn event_count(&self) -> usize {
         self.calls.len().saturating_sub(self.nodes.len())
+    }
+
+    /// Returns the words with which a sentence about the call at `position` begins.
+    pub fn describe_time(&self, position: usize) -> Text {
+        if matches!(self.calls[position].input, Input::Start) {
+            return text!("At the start", "启动时");
+        }
+        let step = position + 1 - self.nodes.len();
+        text!("In step {step}", "在第 {step} 步")
     }
 
     /// Returns whether a walk may give a leader further commands.
@@ -135,18 +150,28 @@ impl<'a> Cluster<'a> {
 
     /// Calls a handler of the node `id`, applies its effects and checks the rules.
     fn call(&mut self, id: usize, input: Input) {
-        let exchange = self.handlers.call(self.request(id, &input), id, &self.names);
-        let call =
-            Call { node: id, input, before: Rc::clone(&self.state_rules.states[id]), exchange };
+        let last = self.calls.iter().rfind(|call| call.node == id).and_then(Call::answer);
+        let exchange = self.handlers.call(self.request(id, &input), id, &self.names, last);
+        let before = Rc::clone(&self.state_rules.states[id]);
+        let mut call = Call { node: id, input, before, exchange, delay: None };
 
-        let checked = match &call.exchange.answer {
+        self.finding = match &call.exchange.answer {
             Ok(answer) => {
+                let has_saved = answer.saved.is_some() && answer.saved != self.nodes[id].saved;
                 self.apply(id, answer);
-                self.check(&call, answer)
+                self.check(&call, answer, has_saved).err()
             }
-            Err(finding) => Err(finding.clone()),
+            Err(finding) => Some(finding.clone()),
         };
-        self.finding = checked.err();
+        if self.finding.is_none()
+            && self.checks != Checks::Properties
+            && let Some(answer) = call.answer()
+        {
+            call.delay = call.reaction(answer, self.stage, &self.names).check_speed().err();
+            if self.checks == Checks::Rules {
+                self.finding = call.delay.take();
+            }
+        }
         self.calls.push(call);
     }
 
@@ -160,10 +185,11 @@ impl<'a> Cluster<'a> {
                 let saved = saved.as_deref().unwrap_or("null");
                 format!(r#"["start",{{"id":"{name}","peers":{peers:?}}},{saved}]"#)
             }
-            Input::Timer(timer) => format!(r#"["onTimer",{json},"{}"]"#, timer.name()),
+            Input::Timer(timer) => [r#"["onTimer","#, json, ",\"", timer.name(), "\"]"].concat(),
             Input::Message(envelope) => {
-                let from = &self.names[envelope.from.index()];
-                format!(r#"["onMessage",{json},"{from}",{}]"#, envelope.message.content.json)
+                let (from, message) =
+                    (&self.names[envelope.from.index()], &envelope.message.content);
+                [r#"["onMessage","#, json, ",\"", from, "\",", &message.json, "]"].concat()
             }
             Input::Command(command) => format!(r#"["onCommand",{json},{command}]"#),
         }
@@ -194,11 +220,12 @@ impl<'a> Cluster<'a> {
         }
     }
 
-    fn check(&mut self, call: &Call, answer: &Answer) -> Checked {
+    /// Checks all rules but those of speed. `has_saved` tells whether the saved value has changed.
+    fn check(&mut self, call: &Call, answer: &Answer, has_saved: bool) -> Checked {
         let is_restart = matches!(call.input, Input::Restart);
         let change = self.state_rules.update(call.node, Rc::clone(&answer.state), is_restart);
 
-        if self.checks == Checks::Rules {
+        if self.checks != Checks::Properties {
             if self.stage >= Stage::Replication
                 && let Some(problem) = &answer.replication_problem
             {
@@ -216,10 +243,36 @@ impl<'a> Cluster<'a> {
             self.state_rules.check_deletion(&change)?;
             reaction.check_log(self.command_count)?;
             self.state_rules.check_replication(&change)?;
+            self.verified.check(&reaction)?;
             reaction.check_messages()?;
             reaction.check_timers(self.nodes[call.node].timers)?;
         }
-        self.state_rules.check_properties(&change)
+        self.state_rules.check_properties(&change)?;
+
+        if self.checks != Checks::Properties && self.stage == Stage::Persistence && !has_saved {
+            self.check_nothing_is_unsaved(call)?;
+        }
+        Ok(())
+    }
+
+    /// Checks that a call which saved nothing new has changed nothing that a restart must keep. A
+    /// later call may save it, so a restart rarely comes in time to show the loss.
+    fn check_nothing_is_unsaved(&self, call: &Call) -> Checked {
+        let (before, after) = (&call.before, call.after());
+        let field = match call.input {
+            Input::Start | Input::Restart => return Ok(()),
+            _ if before.term != after.term => "term",
+            _ if before.voted_for != after.voted_for => "votedFor",
+            _ if before.log != after.log => "log",
+            _ => return Ok(()),
+        };
+
+        let name = &self.names[call.node];
+        let headline = text!(
+            "{name} changed its {field}, but did not save the new value. A restart would now lose it.",
+            "{name} 改变了 {field}，却没有保存新的值。如果现在重启，它就会丢失。"
+        );
+        Finding::new(Rule::Durability, call.node, headline, Blame::Field(field)).fail()
     }
 }
 

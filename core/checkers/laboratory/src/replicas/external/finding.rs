@@ -82,15 +82,3 @@ impl Finding {
 pub(super) fn is_property(rule: Rule) -> bool {
     rule.property_name(Language::En).is_some()
 }
-
-/// Returns whether breaking `rule` can only delay a cluster, and never make it unsafe.
-pub(super) fn serves_progress(rule: Rule) -> bool {
-    matches!(
-        rule,
-        Rule::FreeVote
-            | Rule::RefusalKeepsTimer
-            | Rule::TimerRestarts
-            | Rule::TimerRuns
-            | Rule::Progress
-    )
-}

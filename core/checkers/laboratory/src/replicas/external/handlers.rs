@@ -3,7 +3,7 @@
 //! A handler is a pure function, so the answer to a request that was seen before is known. That
 //! makes shortening a run almost free. [`Handlers::check_purity`] tests the assumption.
 
-use super::answer::Answer;
+use super::answer::{Answer, Remains};
 use super::finding::{Blame, Checked, Finding};
 use std::cell::{Cell, RefCell};
 use std::collections::BTreeMap;
@@ -21,6 +21,8 @@ const REMEMBERED_BYTES_MAX: usize = 16 << 20;
 pub(super) struct Exchange {
     pub request: String,
     pub answer: Result<Answer, Box<Finding>>,
+    /// The node and the output of a handler that has no valid answer.
+    remains: Remains,
 }
 
 pub(super) struct Handlers {
@@ -47,8 +49,14 @@ impl Handlers {
         self.event_count.get()
     }
 
-    /// Returns the answer of the node `id` to `request`.
-    pub fn call(&self, request: String, id: usize, names: &[String]) -> Rc<Exchange> {
+    /// Returns the answer of the node `id` to `request`. `last` is that node's last answer.
+    pub fn call(
+        &self,
+        request: String,
+        id: usize,
+        names: &[String],
+        last: Option<&Answer>,
+    ) -> Rc<Exchange> {
         self.event_count.set(self.event_count.get() + 1);
         let key = fingerprint(&request);
         let mut remembered = self.remembered.borrow_mut();
@@ -62,8 +70,8 @@ impl Handlers {
             remembered.clear();
             self.remembered_bytes.set(0);
         }
-        let answer = self.ask(&request, id, names);
-        let exchange = Rc::new(Exchange { request, answer });
+        let (answer, remains) = self.ask(&request, id, names, last);
+        let exchange = Rc::new(Exchange { request, answer, remains });
         if !exchange.is_fatal() {
             self.remembered_bytes.set(self.remembered_bytes.get() + exchange.byte_count());
             remembered.insert(key, Rc::clone(&exchange));
@@ -74,7 +82,7 @@ impl Handlers {
     /// Repeats the request of `exchange`, and checks that the answer is the same.
     pub fn check_purity(&self, exchange: &Exchange, id: usize, names: &[String]) -> Checked {
         let Ok(first) = &exchange.answer else { return Ok(()) };
-        match self.ask(&exchange.request, id, names) {
+        match self.ask(&exchange.request, id, names, None).0 {
             Ok(second) if first.is_equivalent(&second) => return Ok(()),
             Err(finding) if finding.is_fatal() => return Err(finding),
             _ => {}
@@ -92,15 +100,39 @@ impl Handlers {
         self.program.borrow_mut().trace(request)
     }
 
-    fn ask(&self, request: &str, id: usize, names: &[String]) -> Result<Answer, Box<Finding>> {
-        match self.program.borrow_mut().call(request) {
-            Ok(line) => Answer::parse(&line, id, names),
-            Err(error) => Err(Box::new(Finding::from_code_error(id, error))),
-        }
+    fn ask(
+        &self,
+        request: &str,
+        id: usize,
+        names: &[String],
+        last: Option<&Answer>,
+    ) -> (Result<Answer, Box<Finding>>, Remains) {
+        let line = self.program.borrow_mut().call(request);
+        let answer = match &line {
+            Ok(line) => Answer::parse(line, id, names, last),
+            Err(error) => Err(Box::new(Finding::from_code_error(id, error.clone()))),
+        };
+
+        let remains = match (&answer, &line) {
+            (Err(finding), _) if let Some(error) = finding.code_error() => Remains::of_error(error),
+            (Err(_), Ok(line)) => Remains::of_answer(line),
+            _ => Remains::default(),
+        };
+        (answer, remains)
     }
 }
 
 impl Exchange {
+    /// Returns the node as the handler left it, unless it failed without showing that.
+    pub fn json(&self) -> Option<&str> {
+        self.answer.as_ref().map_or(self.remains.json.as_deref(), |answer| Some(&answer.json))
+    }
+
+    /// Returns the lines that the handler printed, also if it then failed.
+    pub fn console(&self) -> &[String] {
+        self.answer.as_ref().map_or(&self.remains.console, |answer| &answer.console)
+    }
+
     fn byte_count(&self) -> usize {
         self.request.len() + self.answer.as_ref().map_or(0, |answer| answer.line_length)
     }

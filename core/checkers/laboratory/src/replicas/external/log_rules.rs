@@ -52,8 +52,27 @@ impl Reaction<'_> {
             self.check_leader_log(kept, command_count)
         } else {
             self.check_follower_log(kept)?;
-            self.check_acceptance()
+            // A node that ignores or refuses the request promises nothing, and only loses time.
+            if self.call.find_reply(MessageKind::AppendEntriesReply, true).is_none() {
+                return Ok(());
+            }
+            self.check_storing(Rule::ConsistencyCheck)
         }
+    }
+
+    /// Checks that the node has not refused or ignored an AppendEntries that matches its log.
+    pub fn check_acceptance_of_match(&self) -> Checked {
+        let Some((from, request)) = self.matching_request() else { return Ok(()) };
+        let Some(position) = self.call.find_reply(MessageKind::AppendEntriesReply, false) else {
+            return self.check_storing(Rule::AcceptsMatch);
+        };
+
+        let (name, leader, previous) = (self.name, &self.names[from], request.log_index);
+        let headline = text!(
+            "{name} refused {leader}'s AppendEntries, although its log matches at prevLogIndex {previous}.",
+            "{name} 的日志在 prevLogIndex {previous} 处是一致的，它却拒绝了 {leader} 的 AppendEntries。"
+        );
+        self.breaks(Rule::AcceptsMatch, headline, Blame::Send(position)).fail()
     }
 
     /// Describes how `message` contradicts its sender's log or commit index, if it does.
@@ -149,6 +168,11 @@ impl Reaction<'_> {
                     "{name} starts with an entry in its log. The log must start empty, and entry i is log[i - 1].",
                     "{name} 启动时日志里就有条目。日志起初必须为空，条目 i 是 log[i - 1]。"
                 )
+            } else if index > kept + 1 && before.entry(index) == after.entry(index) {
+                text!(
+                    "{name} replaced a conflicting entry, but kept its entry {index}, which follows that one.",
+                    "{name} 替换了冲突的条目，却保留了它后面的条目 {index}。"
+                )
             } else {
                 text!(
                     "{name} stored an entry at index {index} that no leader sent for that index.",
@@ -163,26 +187,14 @@ impl Reaction<'_> {
         Ok(())
     }
 
-    /// Checks that the node has accepted and stored an AppendEntries that matches its log.
-    fn check_acceptance(&self) -> Checked {
-        let Some((from, request)) = self.append_entries() else { return Ok(()) };
+    /// Checks that the node has stored an AppendEntries that matches its log, or else breaks `rule`.
+    fn check_storing(&self, rule: Rule) -> Checked {
+        let Some((from, request)) = self.matching_request() else { return Ok(()) };
         let Self { before, after, name, .. } = *self;
-        if request.term < before.term || !has_previous_entry(before, request) {
-            return Ok(());
-        }
-
         let leader = &self.names[from];
-        let previous = request.log_index;
-        if let Some(position) = self.call.find_reply(MessageKind::AppendEntriesReply, false) {
-            let headline = text!(
-                "{name} refused {leader}'s AppendEntries, although its log matches at prevLogIndex {previous}.",
-                "{name} 的日志在 prevLogIndex {previous} 处是一致的，它却拒绝了 {leader} 的 AppendEntries。"
-            );
-            return self.breaks(Rule::ConsistencyCheck, headline, Blame::Send(position)).fail();
-        }
 
         // A follower may answer a request that starts below its commit index without reading it.
-        if previous >= before.commit_index
+        if request.log_index >= before.commit_index
             && let Some(index) = first_missing_entry(after, request)
         {
             let headline = if after.entry(index).is_some() {
@@ -196,10 +208,7 @@ impl Reaction<'_> {
                     "{leader} 的 AppendEntries 与 {name} 的日志一致，{name} 却没有保存条目 {index}。"
                 )
             };
-            return self
-                .breaks(Rule::ConsistencyCheck, headline, Blame::Missing)
-                .at_index(index)
-                .fail();
+            return self.breaks(rule, headline, Blame::Missing).at_index(index).fail();
         }
         Ok(())
     }
@@ -213,6 +222,13 @@ impl Reaction<'_> {
         self.breaks(Rule::KeepEntries, headline, Blame::Deletion).at_index(index).fail()
     }
 
+    /// Returns the AppendEntries that arrived, with its sender, if the node must accept it.
+    fn matching_request(&self) -> Option<(usize, &Message)> {
+        let before = self.before;
+        self.append_entries()
+            .filter(|(_, it)| it.term >= before.term && has_previous_entry(before, it))
+    }
+
     /// Returns the AppendEntries that arrived, with its sender, if the stage checks logs.
     fn append_entries(&self) -> Option<(usize, &Message)> {
         if self.checks_logs { self.call.message_of(MessageKind::AppendEntries) } else { None }
@@ -220,7 +236,7 @@ impl Reaction<'_> {
 }
 
 /// Returns whether the log of `state` passes the consistency check of `request`.
-fn has_previous_entry(state: &NodeState, request: &Message) -> bool {
+pub(super) fn has_previous_entry(state: &NodeState, request: &Message) -> bool {
     let previous = state.entry(request.log_index);
     request.log_index == 0 || previous.is_some_and(|entry| entry.term == request.log_term)
 }

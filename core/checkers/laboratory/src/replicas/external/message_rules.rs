@@ -1,7 +1,6 @@
 //! The rules of stage 1 that relate a node's state to the messages that it gets and sends, and to
-//! its timers. Those about logs are in `log_rules`.
+//! its timers. Those about logs are in `log_rules`, and those that only cost time in `speed_rules`.
 
-use super::answer::TimerEffect;
 use super::call::{Input, Reaction};
 use super::cluster::replica_id;
 use super::finding::{Blame, Checked};
@@ -44,7 +43,6 @@ impl MessageRules {
         reaction.check_following()?;
         reaction.check_timeout()?;
         reaction.check_new_vote()?;
-        reaction.check_free_vote()?;
 
         let term = after.term;
         let votes = self.vote_count(call.node, term);
@@ -69,22 +67,13 @@ impl Reaction<'_> {
             return Ok(());
         }
 
-        let (name, kind) = (self.name, message.kind.name());
+        let name = self.name;
         if let Some(field) = changed_field(self.before, self.after) {
             let headline = text!(
                 "{name} is in term {term}, but let a message of term {old} change its {field}.",
                 "{name} 处于任期 {term}，却让任期 {old} 的消息改变了它的 {field}。"
             );
             return self.breaks(Rule::OldMessage, headline, Blame::Field(field)).fail();
-        }
-        // A refused vote has a rule of its own, and a leader's election timer means nothing.
-        let is_refused_vote = message.kind == MessageKind::RequestVote && !self.grants_vote();
-        if self.restarts_election_timer() && !is_refused_vote && self.before.role != Role::Leader {
-            let headline = text!(
-                "{name} is in term {term}, but reset its election timer for the {kind} of term {old}.",
-                "{name} 处于任期 {term}，却因任期 {old} 的 {kind} 重置了选举计时器。"
-            );
-            return self.breaks(Rule::OldMessage, headline, Blame::Timer(Timer::Election)).fail();
         }
         Ok(())
     }
@@ -103,10 +92,8 @@ impl Reaction<'_> {
         Ok(())
     }
 
-    /// Checks what the call has done to the node's timers, which are now `running`.
+    /// Checks that the timers that are now `running` include one that the node's role needs.
     pub fn check_timers(&self, running: [Option<[Duration; 2]>; 2]) -> Checked {
-        self.check_election_timer_effect()?;
-
         let name = self.name;
         let (timer, headline) = match running {
             [None, None] if self.after.role == Role::Leader => (
@@ -128,44 +115,37 @@ impl Reaction<'_> {
         self.breaks(Rule::TimerRuns, headline, Blame::Timer(timer)).fail()
     }
 
-    /// Checks that the node follows a later term, and the leader of its own term.
+    /// Says that the node has not taken the later term of `message`.
+    pub fn describe_missed_term(&self, message: &Message) -> Text {
+        let (name, term, now) = (self.name, message.term, self.after.term);
+        let kind = message.kind.name();
+        text!(
+            "{name} saw term {term} in the {kind}, but is in term {now}.",
+            "{name} 在 {kind} 中看到了任期 {term}，却处于任期 {now}。"
+        )
+    }
+
+    /// Checks that the node follows the later term of a request, or of a reply that it acts on.
     fn check_following(&self) -> Checked {
-        let Some((from, message)) = self.call.message() else { return Ok(()) };
+        let Some((_, message)) = self.call.message() else { return Ok(()) };
         let Self { before, after, name, .. } = *self;
         let term = message.term;
-
-        // Ignoring a reply that the node no longer waits for does no harm.
-        let must_read = match message.kind {
-            MessageKind::RequestVote | MessageKind::AppendEntries => true,
-            MessageKind::RequestVoteReply => before.role == Role::Candidate,
-            MessageKind::AppendEntriesReply => before.role == Role::Leader,
-        };
-        if term > before.term && must_read && after.term != term {
-            let (kind, now) = (message.kind.name(), after.term);
-            let headline = text!(
-                "{name} saw term {term} in the {kind}, but is in term {now}.",
-                "{name} 在 {kind} 中看到了任期 {term}，却处于任期 {now}。"
-            );
-            return self.breaks(Rule::NewTerm, headline, Blame::Field("term")).fail();
-        }
-        if after.role == Role::Follower {
+        if term <= before.term {
             return Ok(());
         }
 
-        if term > before.term && after.term == term {
+        let is_request =
+            matches!(message.kind, MessageKind::RequestVote | MessageKind::AppendEntries);
+        if after.term != term && (is_request || after.term != before.term) {
+            let headline = self.describe_missed_term(message);
+            return self.breaks(Rule::NewTerm, headline, Blame::Field("term")).fail();
+        }
+        if after.term == term && after.role != Role::Follower {
             let headline = text!(
                 "{name} learned of term {term}, but did not become a follower.",
                 "{name} 得知了任期 {term}，却没有成为跟随者。"
             );
             return self.breaks(Rule::NewTerm, headline, Blame::Field("role")).fail();
-        }
-        if message.kind == MessageKind::AppendEntries && term == before.term {
-            let leader = &self.names[from];
-            let headline = text!(
-                "{name} heard from {leader}, the leader of its term, but did not become a follower.",
-                "{name} 收到了本任期领导者 {leader} 的消息，却没有成为跟随者。"
-            );
-            return self.breaks(Rule::CandidateYields, headline, Blame::Field("role")).fail();
         }
         Ok(())
     }
@@ -251,68 +231,6 @@ impl Reaction<'_> {
         }
     }
 
-    /// Checks that the node has granted a request that it had no reason to refuse.
-    fn check_free_vote(&self) -> Checked {
-        let Some((from, request)) = self.call.message_of(MessageKind::RequestVote) else {
-            return Ok(());
-        };
-        // A voter that refuses a newer but shorter log probably compares only lengths, and then also
-        // grants votes that are unsafe. Those are left to be found, and progress covers the rest.
-        let is_eligible = if self.checks_logs {
-            is_up_to_date(request, self.before)
-                && request.sender_log_end.1 >= self.before.last_index()
-        } else {
-            self.before.log.is_empty()
-        };
-        if request.term <= self.before.term || !is_eligible || self.grants_vote() {
-            return Ok(());
-        }
-
-        let (name, candidate, term) = (self.name, &self.names[from], request.term);
-        let headline = text!(
-            "{name} did not grant {candidate} its vote, although it had not voted in term {term} and its log is not ahead.",
-            "{name} 在任期 {term} 还没有投过票，日志也不比 {candidate} 新，却没有投票给它。"
-        );
-        let refusal = self.call.find_reply(MessageKind::RequestVoteReply, false);
-        self.breaks(Rule::FreeVote, headline, refusal.map_or(Blame::Missing, Blame::Send)).fail()
-    }
-
-    fn check_election_timer_effect(&self) -> Checked {
-        let Some((from, message)) = self.call.message() else { return Ok(()) };
-        let (name, sender) = (self.name, &self.names[from]);
-        let is_restarted = self.restarts_election_timer();
-
-        let (rule, headline) = match message.kind {
-            MessageKind::RequestVote if self.grants_vote() => {
-                if is_restarted || !self.has_new_vote() {
-                    return Ok(());
-                }
-                let headline = text!(
-                    "{name} voted for {sender}, but did not restart its election timer.",
-                    "{name} 投票给了 {sender}，却没有重置选举计时器。"
-                );
-                (Rule::TimerRestarts, headline)
-            }
-            // A leader has no election timer, so it must start one when it steps down.
-            MessageKind::RequestVote if is_restarted && self.before.role != Role::Leader => {
-                let headline = text!(
-                    "{name} refused {sender} its vote, but reset its election timer.",
-                    "{name} 拒绝投票给 {sender}，却重置了选举计时器。"
-                );
-                (Rule::RefusalKeepsTimer, headline)
-            }
-            MessageKind::AppendEntries if message.term == self.after.term && !is_restarted => {
-                let headline = text!(
-                    "{name} heard from its leader {sender}, but did not restart its election timer.",
-                    "{name} 收到了领导者 {sender} 的消息，却没有重置选举计时器。"
-                );
-                (Rule::TimerRestarts, headline)
-            }
-            _ => return Ok(()),
-        };
-        self.breaks(rule, headline, Blame::Timer(Timer::Election)).fail()
-    }
-
     /// Describes how `message` contradicts its sender's term, role or vote, if it does.
     fn election_contradiction(&self, message: &Message) -> Option<Text> {
         let Self { after, name, .. } = *self;
@@ -357,16 +275,12 @@ impl Reaction<'_> {
         }
     }
 
-    fn has_new_vote(&self) -> bool {
+    pub fn has_new_vote(&self) -> bool {
         (self.before.term, self.before.voted_for) != (self.after.term, self.after.voted_for)
     }
 
-    fn grants_vote(&self) -> bool {
+    pub fn grants_vote(&self) -> bool {
         self.call.find_reply(MessageKind::RequestVoteReply, true).is_some()
-    }
-
-    fn restarts_election_timer(&self) -> bool {
-        matches!(self.answer.timers[Timer::Election as usize], Some(TimerEffect::Set(_)))
     }
 }
 

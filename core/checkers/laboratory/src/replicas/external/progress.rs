@@ -70,7 +70,7 @@ impl ProgressCheck {
         let mut deadline = Time::ZERO + TIME_LIMIT;
         while cluster.finding.is_none() {
             if cluster.calls.len() - self.first_call > EVENTS_MAX {
-                return Some(StallKind::Flood);
+                return Some(StallKind::Flood(self.reign));
             }
             if let Some(reign) = self.reign
                 && self.followed_leader(cluster) != Some((reign.leader, reign.term))

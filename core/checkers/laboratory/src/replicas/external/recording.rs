@@ -1,20 +1,37 @@
 //! Turns the calls of a cluster into the plain data that the page and the command line show.
 
-use super::blame::find_line;
+use super::blame::{Blamed, find_line};
 use super::call::{Call, Input};
 use super::clock::Times;
+use super::clues::Evidence;
 use super::cluster::Cluster;
 use super::message::Message as SentMessage;
 use super::search::FailedRun;
 use super::summary::{Arrival, summarise};
 use std::collections::BTreeMap;
-use switchyard_own_raft::{Cause, Event, Failure, Message, MessageKind, Run, Schedule, Timer};
+use switchyard_own_raft::{
+    Cause, CodeLine, Event, Failure, Message, MessageKind, Run, Schedule, Timer,
+};
 
 /// Describes `run`, which the search found after this number of `walks`.
 pub(super) fn to_failure(run: &FailedRun, walks: u32) -> Failure {
     let FailedRun { cluster, progress, times, .. } = run;
     let finding = run.finding();
     let step_count = progress.map_or(cluster.steps.len(), |progress| progress.step_count);
+
+    // A likely slip says more than the function in which some statement is missing.
+    let evidence = Evidence::gather(cluster, finding);
+    let mut clues = evidence.slips();
+    let blamed = cluster.calls.len().checked_sub(1).and_then(|it| find_line(cluster, it, finding));
+    let line = match (blamed, clues.first().and_then(|clue| clue.line)) {
+        (Some(Blamed::Statement(line)), _) | (Some(Blamed::Function(line)), None) => Some(line),
+        (_, Some(number)) => {
+            Some(CodeLine { number, callers: Vec::new(), note: clues[0].note.clone() })
+        }
+        (None, None) => None,
+    };
+    evidence.add_context(&mut clues);
+    clues.retain(|clue| line.as_ref().is_none_or(|line| line.note != clue.note));
 
     Failure {
         stage: cluster.stage,
@@ -23,7 +40,9 @@ pub(super) fn to_failure(run: &FailedRun, walks: u32) -> Failure {
         node: finding.node,
         field: finding.field().map(str::to_owned),
         index: finding.index,
-        line: find_line(cluster, finding),
+        line,
+        clues,
+        statements: evidence.statements(),
         run: record(cluster, times),
         schedule: Schedule {
             nodes: cluster.nodes.len(),
@@ -85,12 +104,12 @@ impl Recorder<'_> {
             time: self.times.calls.get(&position).map(|time| time.0),
             state: call.after().clone(),
             election_timer: self.election_timer(position, call, last.as_ref()),
-            json: match answer {
-                Some(answer) => answer.json.to_string(),
+            json: match call.exchange.json() {
+                Some(json) => json.to_owned(),
                 None => last.map_or_else(|| "{}".to_owned(), |last| last.json),
             },
             saved: answer.and_then(|answer| answer.saved.as_deref()).map(str::to_owned),
-            console: answer.map(|answer| answer.console.clone()).unwrap_or_default(),
+            console: call.exchange.console().to_vec(),
         };
         self.last_events[call.node] = Some(event.clone());
         if is_start { &mut self.run.starts } else { &mut self.run.steps }.push(event);

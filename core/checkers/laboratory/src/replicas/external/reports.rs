@@ -232,6 +232,8 @@ impl ReportChecker {
             node: finding.node,
             index: finding.index,
             line: None,
+            clues: Vec::new(),
+            statements: Vec::new(),
             run: Run {
                 nodes: self.names.to_vec(),
                 starts: self.earlier.iter().flatten().cloned().collect(),

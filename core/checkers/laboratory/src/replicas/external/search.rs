@@ -1,10 +1,10 @@
 //! The search for a broken rule: random walks with fixed seeds, and the shortening of those that
 //! fail. All budgets count events and not time, so every machine finds the same run.
 
-use super::call::Call;
+use super::call::{Call, Input};
 use super::clock::Times;
 use super::cluster::{Checks, Cluster};
-use super::finding::{Finding, is_property, serves_progress};
+use super::finding::{Finding, is_property};
 use super::handlers::Handlers;
 use super::moves::{Move, play, to_moves};
 use super::progress::check_progress;
@@ -12,7 +12,7 @@ use super::walk::walk;
 use crate::replicas::{Host as _, Step};
 use crate::shrink::shrink;
 use switchyard_base::rng::Rng;
-use switchyard_own_raft::{CodeErrorKind, Rule, Stage};
+use switchyard_own_raft::{CodeErrorKind, Remark, Role, Rule, RuleKind, Stage};
 
 /// The number of events that the shortening of one run may take.
 const SHORTENING_EVENTS_MAX: u64 = 150_000;
@@ -47,8 +47,13 @@ pub(super) struct Search<'a, 'p> {
     pub checks: Checks,
     /// The caller's function, which gets the number of finished walks and returns whether to go on.
     pub report_progress: &'p mut dyn FnMut(u32) -> bool,
+    /// The number of the next walk.
     pub walks: u32,
     pub is_cancelled: bool,
+    /// The first walk that went on past a broken rule of speed.
+    pub first_slow_walk: Option<u32>,
+    /// The remarks on the walks that passed.
+    pub remarks: Vec<Remark>,
 }
 
 impl<'a> FailedRun<'a> {
@@ -91,7 +96,9 @@ impl<'a> FailedRun<'a> {
     /// Returns the key by which the better of two runs is the lower. A rule that names one step is
     /// better than a lack of progress, and one bug's harm to safety matters more than its delays.
     fn rank(&self) -> (bool, bool, usize) {
-        (self.progress.is_some(), serves_progress(self.finding().rule), self.cluster.event_count())
+        let only_delays =
+            matches!(self.finding().rule.kind(), RuleKind::Progress | RuleKind::Speed);
+        (self.progress.is_some(), only_delays, self.cluster.event_count())
     }
 
     /// Returns the calls that a search chose, without those of a check of progress.
@@ -102,12 +109,12 @@ impl<'a> FailedRun<'a> {
 }
 
 impl<'a> Search<'a, '_> {
-    /// Takes walks until one fails, at most `walks` in all. `start` returns the cluster from which
-    /// the walk with a given number begins. Returns the best of a few shortened failures, and the
-    /// number of walks until the first.
+    /// Takes walks until one fails, or the next one is `end`. After a failure, the walks up to
+    /// `total` may give a shorter one. `start` returns the cluster from which the walk with a given
+    /// number begins. Returns the best shortened failure, and the number of walks until the first.
     pub fn run(
         &mut self,
-        walks: u32,
+        (end, total): (u32, u32),
         start: &dyn Fn(u32) -> Cluster<'a>,
     ) -> Option<(FailedRun<'a>, u32)> {
         let mut best: Option<FailedRun> = None;
@@ -115,10 +122,11 @@ impl<'a> Search<'a, '_> {
         let mut failure_count = 0;
         let mut earlier_walk = None;
 
-        while self.walks < walks && self.may_continue() {
+        while self.walks < if best.is_some() { total } else { end } && self.may_continue() {
             let failure = match self.walk(start(self.walks)) {
                 Ok(run) => Some(self.shorten(run)),
                 Err(cluster) => {
+                    self.take_note(&cluster);
                     earlier_walk.replace(cluster).and_then(|earlier| self.repeat_calls(&earlier))
                 }
             };
@@ -202,7 +210,7 @@ impl<'a> Search<'a, '_> {
         let seed = u64::from(self.walks);
         walk(&mut cluster, seed);
 
-        let checks_progress = self.checks == Checks::Rules && seed.is_multiple_of(5);
+        let checks_progress = self.checks != Checks::Properties && seed.is_multiple_of(5);
         if self.stage == Stage::Persistence && !checks_progress {
             for id in cluster.replica_set().iter() {
                 cluster.take_step(&Step::Restart(id));
@@ -216,6 +224,21 @@ impl<'a> Search<'a, '_> {
                 Err(Box::new(run.cluster))
             }
             _ => outcome,
+        }
+    }
+
+    /// Notes what a walk that has passed did in a slow or unusual way.
+    fn take_note(&mut self, cluster: &Cluster) {
+        for call in &cluster.calls {
+            if call.delay.is_some() {
+                self.first_slow_walk.get_or_insert(self.walks);
+            }
+            if self.stage >= Stage::Replication
+                && let Some(remark) = find_remark(call)
+                && !self.remarks.contains(&remark)
+            {
+                self.remarks.push(remark);
+            }
         }
     }
 
@@ -253,6 +276,21 @@ fn is_good_enough(best: &FailedRun, failure_count: u32, extra_walks: u32) -> boo
         _ => (8, 200),
     };
     failure_count >= failures_max || extra_walks >= walks_max
+}
+
+/// Returns the remark on an index that `call` has lowered, if it has.
+fn find_remark(call: &Call) -> Option<Remark> {
+    if !matches!(call.input, Input::Message(_)) {
+        return None;
+    }
+
+    let (before, after) = (&call.before, call.after());
+    if after.commit_index < before.commit_index {
+        return Some(Remark::CommitIndexFalls);
+    }
+    let keeps_leading = before.role == Role::Leader && after.role == Role::Leader;
+    let has_fallen = before.match_index.iter().zip(&after.match_index).any(|(old, new)| new < old);
+    (keeps_leading && has_fallen).then_some(Remark::MatchIndexFalls)
 }
 
 fn reaches_engine_limit(finding: &Finding) -> bool {

@@ -24,7 +24,8 @@ pub(super) enum StallKind {
     /// The last call has ended the reign of this leader, and others were lost before.
     LostLeader(usize),
     NoCommit(Reign),
-    Flood,
+    /// The nodes have sent too many messages, during this reign if there is one.
+    Flood(Option<Reign>),
 }
 
 /// A check of progress that has failed.
@@ -50,10 +51,7 @@ impl Stall<'_> {
             StallKind::NoLeader => self.explain_election(cluster),
             StallKind::LostLeader(leader) => self.explain_loss(cluster, leader),
             StallKind::NoCommit(reign) => self.explain_replication(cluster, reign),
-            StallKind::Flood => Explanation::without_call(text!(
-                "They send messages without end, for example by answering each reply with new requests.",
-                "它们无休止地发送消息，比如每收到一个回复就发出新的请求。"
-            )),
+            StallKind::Flood(reign) => self.explain_flood(cluster, reign),
         };
 
         let (nodes, zh_nodes) = (join_names(self.majority, ", "), join_names(self.majority, "、"));
@@ -61,7 +59,7 @@ impl Stall<'_> {
             StallKind::NoLeader => text!("elects no leader", "选不出领导者"),
             StallKind::LostLeader(_) => text!("keeps no leader", "无法维持稳定的领导者"),
             StallKind::NoCommit(_) => text!("does not commit a command", "无法提交命令"),
-            StallKind::Flood => text!("floods the network", "用消息淹没了网络"),
+            StallKind::Flood(_) => text!("floods the network", "用消息淹没了网络"),
         };
         let headline = text!(
             "A majority ({nodes}) {symptom}. {en}",
@@ -133,6 +131,10 @@ impl Stall<'_> {
 
     /// Explains the stall by a vote that a node was free to grant, if it has refused one.
     fn explain_refusal(&self, cluster: &Cluster) -> Option<Explanation> {
+        if let Some(explanation) = self.explain_by_delay(cluster, &[Rule::FreeVote], |_| true) {
+            return Some(explanation);
+        }
+
         for (position, call) in cluster.calls.iter().enumerate().skip(self.first_call) {
             if let Some((from, request)) = call.message_of(MessageKind::RequestVote)
                 && request.term > call.before.term
@@ -190,6 +192,14 @@ impl Stall<'_> {
             return Explanation { reason, call: Some(last), blame: Blame::Field("term") };
         }
 
+        let hears_leader = |earlier: &Call| {
+            earlier.node == call.node && earlier.message_of(MessageKind::AppendEntries).is_some()
+        };
+        let rules = [Rule::TimerRestarts, Rule::CandidateYields];
+        if let Some(explanation) = self.explain_by_delay(cluster, &rules, hears_leader) {
+            return explanation;
+        }
+
         let mut restarts = self.times.election_timers.range(..last).map(|(position, _)| position);
         let previous = restarts.rfind(|position| cluster.calls[**position].node == call.node);
         let since = previous.and_then(|it| self.times.calls.get(it)).copied().unwrap_or_default();
@@ -199,6 +209,53 @@ impl Stall<'_> {
             "{name} 有 {silence} ms 没有收到 {leader_name} 的消息，于是超时。领导者必须更频繁地向每个节点发送心跳。"
         );
         Explanation { reason, call: Some(last), blame: Blame::Nothing }
+    }
+
+    /// Explains a flood by a follower that never gets its entries, or else by a reply's answer.
+    fn explain_flood(&self, cluster: &Cluster, reign: Option<Reign>) -> Explanation {
+        if let Some(reign) = reign
+            && let Some((command, _)) = reign.command
+        {
+            let has_command =
+                |id| cluster.state(id).log.iter().any(|entry| entry.command == Some(command));
+            if has_command(reign.leader) && !self.members().all(has_command) {
+                return self.explain_replication(cluster, reign);
+            }
+        }
+
+        let reason = text!(
+            "They send messages without end, for example by answering each reply with new requests.",
+            "它们无休止地发送消息，比如每收到一个回复就发出新的请求。"
+        );
+        // By the end, the calls that keep the flood going outnumber all others.
+        let answers_reply = |call: &Call| {
+            let is_reply = call.message_of(MessageKind::AppendEntriesReply).is_some();
+            is_reply && call.answer().is_some_and(|answer| !answer.messages.is_empty())
+        };
+        let Some(late) = cluster.calls[self.first_call..].iter().rfind(|it| answers_reply(it))
+        else {
+            return Explanation::without_call(reason);
+        };
+        let granted = |call: &Call| call.message().map(|(_, reply)| reply.granted);
+        let is_alike = |call: &Call| answers_reply(call) && granted(call) == granted(late);
+        let call = find_call(cluster, self.first_call, is_alike);
+        Explanation { reason, call, blame: Blame::Send(0) }
+    }
+
+    /// Explains the stall by the first call that `matches` and has broken one of these `rules` of
+    /// speed. A node that breaks such a rule every time is not merely slow.
+    fn explain_by_delay(
+        &self,
+        cluster: &Cluster,
+        rules: &[Rule],
+        matches: impl Fn(&Call) -> bool,
+    ) -> Option<Explanation> {
+        let is_cause = |call: &Call| {
+            matches(call) && call.delay.as_ref().is_some_and(|delay| rules.contains(&delay.rule))
+        };
+        let position = find_call(cluster, self.first_call, is_cause)?;
+        let Finding { headline, blame, .. } = *cluster.calls[position].delay.clone()?;
+        Some(Explanation { reason: headline, call: Some(position), blame })
     }
 
     fn explain_replication(&self, cluster: &Cluster, reign: Reign) -> Explanation {
@@ -240,6 +297,12 @@ impl Stall<'_> {
         peer: usize,
         index: u64,
     ) -> Explanation {
+        let rules = [Rule::AcceptsMatch, Rule::CandidateYields];
+        if let Some(explanation) = self.explain_by_delay(cluster, &rules, |call| call.node == peer)
+        {
+            return explanation;
+        }
+
         let (name, peer_name) = (&cluster.names[reign.leader], &cluster.names[peer]);
         let command_call = reign.command.map_or(self.first_call, |(_, call)| call);
         let calls = || cluster.calls.iter().enumerate().skip(command_call);

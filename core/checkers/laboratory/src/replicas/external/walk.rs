@@ -29,6 +29,12 @@ const STEPS_MAX: usize = 80;
 const REIGNS_MAX: usize = 10;
 /// The number of events after which a walk ends early, since one step may take many.
 const EVENTS_MAX: usize = 130;
+/// The walk that repairs a long log. It has reigns, and five nodes.
+const LONG_REPAIR_SEED: u64 = 7;
+/// The number of entries that the logs share in that walk. It shows bugs of smaller batches.
+const LONG_LOG_ENTRIES: u64 = 12;
+/// The number of events that this walk may take before its random steps.
+const LONG_REPAIR_EVENTS_MAX: usize = 600;
 
 /// Takes the walk with this `seed`, until it ends or `cluster` has a finding.
 pub(super) fn walk(cluster: &mut Cluster, seed: u64) {
@@ -42,6 +48,9 @@ pub(super) fn walk(cluster: &mut Cluster, seed: u64) {
             for reign in figure_8() {
                 walk.reign(reign);
             }
+        }
+        if seed == LONG_REPAIR_SEED && walk.cluster.accepts_commands() {
+            walk.repair_long_log();
         }
         for _ in 0..REIGNS_MAX {
             let reign = walk.draw_reign();
@@ -108,6 +117,56 @@ impl Walk<'_, '_> {
         }
     }
 
+    /// Lets a leader go far back in a long log that ends with a leftover entry. The next batch then
+    /// matches that log, but stops well before the leftover. Chance almost never arranges this.
+    fn repair_long_log(&mut self) {
+        let [former, first, second, helper] = [0, 1, 2, 3].map(replica_id);
+        let reign = |leader, command_count| Reign {
+            leader,
+            first_voter: 0,
+            command_count,
+            followers: ReplicaSet::EMPTY,
+        };
+        self.end += LONG_REPAIR_EVENTS_MAX;
+
+        // Two nodes of five commit nothing, so the former leader's commit index stays 0.
+        self.reign(reign(former, LONG_LOG_ENTRIES));
+        self.replicate(former, first, 2 * LONG_LOG_ENTRIES);
+        self.take_step(&Step::Write(former));
+        self.drop_all_messages();
+
+        self.reign(reign(first, 1));
+        for peer in [helper, second] {
+            self.replicate(first, peer, 4 * LONG_LOG_ENTRIES);
+            self.drop_all_messages();
+            self.take_step(&Step::Heartbeat(first));
+        }
+        self.exchange_newest(MessageKind::AppendEntries, first, second);
+        self.drop_all_messages();
+
+        // Each of the queued heartbeats is refused, and may lower the next leader's nextIndex.
+        self.reign(reign(second, 0));
+        for _ in 0..LONG_LOG_ENTRIES {
+            self.take_step(&Step::Heartbeat(second));
+        }
+        for _ in 0..LONG_LOG_ENTRIES {
+            let oldest = self.in_flight(MessageKind::AppendEntries, second, former).next();
+            self.exchange(oldest);
+        }
+        self.take_step(&Step::Heartbeat(second));
+        self.replicate(second, former, 2);
+        self.end = self.cluster.event_count() + EVENTS_MAX;
+    }
+
+    fn drop_all_messages(&mut self) {
+        let all = self.cluster.replica_set();
+        for from in all.iter() {
+            for to in all.without(from).iter() {
+                self.take_step(&Step::Drop(from, to));
+            }
+        }
+    }
+
     fn draw_reign(&mut self) -> Reign {
         let count = self.cluster.nodes.len() as u64;
         let mut followers = ReplicaSet::EMPTY;
@@ -153,14 +212,15 @@ impl Walk<'_, '_> {
         self.take_step(&Step::Heartbeat(leader));
         for peer in peers {
             if reign.followers.contains(peer) {
-                self.replicate(leader, peer);
+                let rounds = 1 + self.rng.below(8);
+                self.replicate(leader, peer, rounds);
             }
         }
     }
 
-    /// Delivers the leader's requests to `peer` and their replies, for a few rounds.
-    fn replicate(&mut self, leader: ReplicaId, peer: ReplicaId) {
-        for _ in 0..=self.rng.below(8) {
+    /// Delivers the leader's requests to `peer` and their replies, for at most so many `rounds`.
+    fn replicate(&mut self, leader: ReplicaId, peer: ReplicaId, rounds: u64) {
+        for _ in 0..rounds {
             self.exchange_newest(MessageKind::AppendEntries, leader, peer);
             if self.cluster.state(leader.index()).log == self.cluster.state(peer.index()).log {
                 return;
@@ -170,13 +230,29 @@ impl Walk<'_, '_> {
     }
 
     fn exchange_newest(&mut self, kind: MessageKind, from: ReplicaId, to: ReplicaId) {
-        let network = self.cluster.network();
-        let newest = network.in_flight.iter().rposition(|envelope| {
-            (envelope.from, envelope.to, envelope.message.content.kind) == (from, to, kind)
-        });
-        if let Some(index) = newest {
-            self.take_step(&Step::Exchange(network.reference(index)));
+        let newest = self.in_flight(kind, from, to).next_back();
+        self.exchange(newest);
+    }
+
+    /// Delivers the message at `index`, if there is one, and its reply.
+    fn exchange(&mut self, index: Option<usize>) {
+        if let Some(index) = index {
+            self.take_step(&Step::Exchange(self.cluster.network().reference(index)));
         }
+    }
+
+    /// Returns the indexes of the messages of this `kind` on a link, the oldest first.
+    fn in_flight(
+        &self,
+        kind: MessageKind,
+        from: ReplicaId,
+        to: ReplicaId,
+    ) -> impl DoubleEndedIterator<Item = usize> {
+        let in_flight = &self.cluster.network().in_flight;
+        (0..in_flight.len()).filter(move |index| {
+            let envelope = &in_flight[*index];
+            (envelope.from, envelope.to, envelope.message.content.kind) == (from, to, kind)
+        })
     }
 
     fn take_step(&mut self, step: &Step) {

@@ -3,7 +3,7 @@
 use super::{CORRECT, Edit, assert_passes, blamed_line, checker, edit, failure, test};
 use serde_json::Value;
 use std::fs;
-use switchyard_own_raft::{Rule, SharedRaft, Stage, Verdict};
+use switchyard_own_raft::{Rule, RuleKind, SharedRaft, Stage, Verdict};
 
 const ALWAYS_TRUNCATES: Edit = (
     "  let index = request.prevLogIndex;",
@@ -22,7 +22,9 @@ const SET_ELECTION_TIMER: &str = "setTimer(\"election\", 150, 300);";
 fn assert_found(bug: Edit, rule: Rule, line: &str) {
     let source = edit(CORRECT, &[bug]);
     let stage = if rule == Rule::Progress { Stage::Replication } else { rule.stage() };
-    let failure = failure(test(&source, stage, 200));
+    // A rule of speed is reported only when all walks are taken.
+    let walks = if rule.kind() == RuleKind::Speed { 25 } else { 200 };
+    let failure = failure(test(&source, stage, walks));
 
     assert_eq!(failure.rule, rule, "{}", failure.headline.en);
     assert!(failure.run.steps.len() <= 20, "{:?}", failure.schedule);
@@ -55,18 +57,22 @@ fn each_rule_of_elections_can_be_broken() {
 
     let grants_old_request =
         ("voteGranted = request.term", "voteGranted = node.votedFor === from || request.term");
-    assert_found(grants_old_request, Rule::OldMessage, SET_ELECTION_TIMER);
+    assert_found(grants_old_request, Rule::OldMessageKeepsTimer, SET_ELECTION_TIMER);
 
     let ignores_replies = (
         "message.term > node.term",
         "message.term > node.term && !message.type.endsWith(\"Reply\")",
     );
-    assert_found(ignores_replies, Rule::NewTerm, "function on");
+    assert_found(ignores_replies, Rule::NewTermInReply, "function on");
+    let keeps_role = ("    becomeFollower(node);\n    persist", "    persist");
+    assert_found(keeps_role, Rule::NewTerm, "function on");
     let stays_candidate =
         ("  becomeFollower(node);\n  restartElectionTimer();", "  restartElectionTimer();");
     assert_found(stays_candidate, Rule::CandidateYields, "function onAppendEntries(");
     let needs_longer_log = ("lastLogIndex >= node.log.length", "lastLogIndex > node.log.length");
-    assert_found(needs_longer_log, Rule::FreeVote, "send(from, { type: \"RequestVoteReply\"");
+    assert_found(needs_longer_log, Rule::Progress, "send(from, { type: \"RequestVoteReply\"");
+    let sulks = ("isFree && isUpToDate", "isFree && isUpToDate && node.term !== 2");
+    assert_found(sulks, Rule::FreeVote, "send(from, { type: \"RequestVoteReply\"");
 
     let keeps_timer = ("    persist(node);\n    restartElectionTimer();", "    persist(node);");
     assert_found(keeps_timer, Rule::TimerRestarts, "function onRequestVote(");
@@ -101,6 +107,82 @@ fn each_rule_of_replication_can_be_broken() {
         "node.log[0] = { term: node.term, command };",
     );
     assert_found(overwrites, Rule::LeaderAppendOnly, "node.log[0] =");
+}
+
+#[test]
+fn a_node_comes_back_as_a_follower() {
+    let source = edit(
+        CORRECT,
+        &[
+            ("save({ term: node.term, votedFor: node.votedFor, log: node.log })", "save(node)"),
+            (
+                "  node.commitIndex = 0;\n",
+                "  node.commitIndex = 0;\n  Object.assign(node, saved);\n",
+            ),
+        ],
+    );
+    let failure = failure(test(&source, Stage::Persistence, 25));
+    assert!(failure.clues.iter().any(|clue| clue.note.en.contains("came back as a leader")));
+
+    let only_stands =
+        ("Object.assign(node, saved);", "if (saved?.role === 'candidate') node.role = saved.role;");
+    let source = edit(
+        &source,
+        &[
+            only_stands,
+            ("  node.term = saved ?", "  node.votes = [node.id];\n  node.term = saved ?"),
+        ],
+    );
+    let failure = self::failure(test(&source, Stage::Persistence, 25));
+    assert_eq!(failure.rule, Rule::StartsAsFollower, "{}", failure.headline.en);
+    assert!(blamed_line(&source, &failure).starts_with("if (saved?.role"));
+}
+
+#[test]
+fn a_change_that_is_not_saved_fails_at_its_step() {
+    let source = edit(CORRECT, &[("command });\n  persist(node);", "command });")]);
+    let failure = failure(test(&source, Stage::Persistence, 25));
+    assert_eq!((failure.rule, failure.run.steps.len()), (Rule::Durability, 4));
+    assert!(blamed_line(&source, &failure).starts_with("node.log.push"));
+}
+
+#[test]
+fn an_index_beyond_a_batch_is_found_in_the_first_walks() {
+    let commits_log = (
+        "Math.min(request.leaderCommit, index)",
+        "Math.min(request.leaderCommit, node.log.length)",
+    );
+    let acknowledges_log = ("success: true, index }", "success: true, index: node.log.length }");
+    for size in [1, 2, 5, 10] {
+        let batch = format!("slice(prevLogIndex, prevLogIndex + {size})");
+        for (bug, rule) in
+            [(commits_log, Rule::FollowerCommit), (acknowledges_log, Rule::MatchIndex)]
+        {
+            let source = edit(CORRECT, &[("slice(prevLogIndex)", &batch), bug]);
+            assert_eq!(failure(test(&source, Stage::Replication, 8)).rule, rule, "{size}");
+        }
+    }
+}
+
+#[test]
+fn a_rule_of_safety_is_reported_before_one_of_speed() {
+    let always_restarts = (
+        "  node.role = \"follower\";\n}",
+        "  node.role = \"follower\";\n  restartElectionTimer();\n}",
+    );
+    let slow = edit(CORRECT, &[always_restarts]);
+    assert_eq!(failure(test(&slow, Stage::Replication, 50)).rule, Rule::RefusalKeepsTimer);
+
+    let unsafe_too = edit(&slow, &[COUNTS_OLD_ENTRIES]);
+    assert_eq!(failure(test(&unsafe_too, Stage::Replication, 200)).rule, Rule::CommitOwnTerm);
+}
+
+#[test]
+fn a_refusal_that_is_answered_at_once_is_explained_like_any_other() {
+    let source = edit(CORRECT, &[("    node.nextIndex[from] -= 1;\n", "")]);
+    let failure = failure(test(&source, Stage::Replication, 200));
+    assert!(failure.headline.en.contains("does not go back"), "{}", failure.headline.en);
+    assert!(blamed_line(&source, &failure).starts_with("function onAppendEntriesReply"));
 }
 
 #[test]
@@ -208,7 +290,7 @@ fn each_exercise_fails_for_its_bug_and_passes_once_it_is_fixed() {
         let name = format!("{number}.js");
         let source = read(&name);
         let stage = Stage::from_name(exercise["stage"].as_str().unwrap()).unwrap();
-        let failure = failure(test(&source, stage, 200));
+        let failure = failure(test(&source, stage, 100));
         assert_eq!(failure.rule, rule, "{name}");
         assert!(failure.run.steps.len() <= 20, "{name}");
 

@@ -1,9 +1,10 @@
 //! Correct nodes pass, however they differ from the usual one, and each stage asks only for its part.
 
-use super::{CORRECT, Edit, assert_passes, edit, failure, test};
-use switchyard_own_raft::{Rule, Stage};
+use super::{CORRECT, Edit, assert_passes, checker, edit, failure, test};
+use switchyard_laboratory::external::Checker;
+use switchyard_own_raft::{Batch, BatchResult, CodeError, Program, Remark, Rule, Stage, Verdict};
 
-const VARIANTS: [(&str, &[Edit]); 7] = [
+const VARIANTS: [(&str, &[Edit]); 11] = [
     (
         "a leader that keeps cancelling its election timer",
         &[(
@@ -38,6 +39,31 @@ const VARIANTS: [(&str, &[Edit]); 7] = [
         ],
     ),
     ("one entry per message", &[("slice(prevLogIndex)", "slice(prevLogIndex, prevLogIndex + 1)")]),
+    ("two entries per message", &[("slice(prevLogIndex)", "slice(prevLogIndex, prevLogIndex + 2)")]),
+    ("five entries per message", &[("slice(prevLogIndex)", "slice(prevLogIndex, prevLogIndex + 5)")]),
+    (
+        "batches, and a follower that remembers how far its log is verified",
+        &[
+            ("slice(prevLogIndex)", "slice(prevLogIndex, prevLogIndex + 2)"),
+            (
+                "  node.commitIndex = Math.max(node.commitIndex, Math.min(request.leaderCommit, index));",
+                "  if (node.verified?.term === node.term) index = Math.max(index, node.verified.index);
+                node.verified = { term: node.term, index };
+                node.commitIndex = Math.max(node.commitIndex, Math.min(request.leaderCommit, index));",
+            ),
+        ],
+    ),
+    (
+        "entries of a class, and a follower that answers an old request with its commit index",
+        &[
+            ("function start(", "class Entry { constructor(term, command) { this.term = term; this.command = command; } }\nfunction start("),
+            ("{ term: node.term, command }", "new Entry(node.term, command)"),
+            (
+                "  if (termAt(node, request.prevLogIndex) !==",
+                "  if (request.prevLogIndex < node.commitIndex) return send(from, { ...refusal, success: true, index: node.commitIndex });\n  if (termAt(node, request.prevLogIndex) !==",
+            ),
+        ],
+    ),
     (
         "replication only at heartbeats",
         &[
@@ -82,6 +108,59 @@ fn correct_variants_pass() {
 #[ignore = "with --all"]
 fn correct_variants_pass_ten_thousand_walks() {
     assert_variants_pass(10_000);
+}
+
+/// The word `try` turns the harness's sharing of frozen values off.
+#[test]
+fn the_sharing_of_values_changes_no_answer() {
+    struct Twins([Box<dyn Program>; 2]);
+    impl Program for Twins {
+        fn call(&mut self, request: &str) -> Result<String, CodeError> {
+            let [shared, plain] = self.0.each_mut().map(|program| program.call(request));
+            assert_eq!(shared, plain, "{request}");
+            shared
+        }
+    }
+
+    let aliases: &[Edit] = &[(
+        "  if (message.term > node.term) {",
+        "  node.isSame = node.last === node.log.at(-1) || node.copy === node.peers;
+        node.last = node.log.at(-1);
+        node.copy = node.peers;
+        node.peers.sort();
+        if (node.last && message.term % 3 === 0) node.last.seen = message.term % 2;
+        if (message.term % 2) delete node.extra; else node.extra = message.term % 4 ? -0 : undefined;
+        node.sign = String(1 / (node.zero ?? 1));
+        node.zero = message.term % 3 ? 0 : -0;
+        if (message.term > node.term) {",
+    )];
+    for edits in VARIANTS.map(|(_, edits)| edits).into_iter().chain([aliases]) {
+        let source = edit(CORRECT, edits);
+        let sources = [source.clone(), source + "function unused() { try {} catch {} }"];
+        let twins = Twins(sources.map(|source| switchyard_quickjs::load(&source).unwrap()));
+        let verdict = Checker::new(Box::new(twins)).test(Stage::Persistence, 10, &mut |_| true);
+        assert!(matches!(verdict, Verdict::Passed { .. }), "{verdict:?}");
+    }
+}
+
+#[test]
+fn an_index_that_falls_gets_a_remark() {
+    let remarks = |edits: &[Edit]| {
+        let batch =
+            Batch { stage: Stage::Replication, walks: 0..60, total_walks: 60, checks_speed: true };
+        match checker(&edit(CORRECT, edits)).test_batch(&batch, &mut |_| true) {
+            BatchResult::Finished { remarks, slow: None, .. } => remarks,
+            other => panic!("{other:?}"),
+        }
+    };
+    assert_eq!(remarks(&[]), []);
+    let takes_any_index = ("Math.max(node.matchIndex[from], reply.index)", "reply.index");
+    assert_eq!(remarks(&[takes_any_index]), [Remark::MatchIndexFalls]);
+    let takes_any_commit = (
+        "Math.max(node.commitIndex, Math.min(request.leaderCommit, index))",
+        "Math.min(request.leaderCommit, index)",
+    );
+    assert_eq!(remarks(&[takes_any_commit]), [Remark::CommitIndexFalls]);
 }
 
 #[test]
