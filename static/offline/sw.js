@@ -12,7 +12,7 @@ const known = new Map(Object.values(FILES).flat());
 const asked = {
   program: ["program", "playground", "doors"], small: ["program", "small", "doors"],
   lab: ["engine", "lab", "labDoor"], engine: ["engine", "single"],
-  en: ["en"], zh: ["zh"], rare: ["rare"], module: ["module"], questions: ["questions"], script: ["script"],
+  en: ["en"], zh: ["zh"], rare: ["rare"], module: ["module"], questions: ["questions"], script: ["script"], editor: ["editor"],
 };
 // The cache that has an entry for each installation in a row that met a changed file, of whichever version.
 const FAILURES = `switchyard-failures ${scope}`;
@@ -81,7 +81,7 @@ async function install() {
   for (const name of await others()) {
     const kept = (await (await caches.open(name)).keys()).map(({ url }) => url);
     const has = (part) => kept.some((url) => url.includes(part));
-    const signs = { program: "/switchyard-web-", lab: "/lab/page-", engine: "/switchyard-engine-", script: "_script.wasm" };
+    const signs = { program: "/switchyard-web-", lab: "/lab/page-", engine: "/switchyard-engine-", script: "_script.wasm", editor: "/editor-" };
     await keep([...pathsOf(Object.keys(signs).filter((wish) => has(signs[wish])).flatMap((wish) => asked[wish])), ...knownOf(kept)]);
   }
 }

@@ -30,8 +30,8 @@ export async function pack(wish, progress) {
   const launch = `learn/${wish.folder}/${wish.lesson}.html`;
   const { page, title, needs, usesLab, usesScript } = launchPage(await (await get(launch)).text(), wish, new URL(launch, site));
   const named = needs.map((address) => address.pathname.slice(site.pathname.length));
-  const interpreter = usesScript ? inGroups("script") : [];
-  const paths = [...new Set([launch, ...named, ...interpreter, ...ALWAYS, ...inGroups("program", "playground", "engine"), ...(usesLab ? inGroups("lab", "labDoor") : [])])];
+  const scripting = usesScript ? inGroups("script", "editor") : [];
+  const paths = [...new Set([launch, ...named, ...scripting, ...ALWAYS, ...inGroups("program", "playground", "engine"), ...(usesLab ? inGroups("lab", "labDoor") : [])])];
   const key = wish.own ? `own-${checksum(wish.own.exercise)}` : wish.lesson + (wish.whole ? "" : "-exercise");
   const name = `switchyard-${key}-${wish.folder}`;
 

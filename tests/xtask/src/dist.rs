@@ -89,10 +89,11 @@ pub fn build_release(root: &Path, options: &Options) -> Result<()> {
         find_on_path("npm").is_some() || !wanted(Part::Npm),
         "npm is missing: install it, or see --only"
     );
-    // A site that is built for oneself may lack QuickJS, but a released one must not.
+    // A site that is built for oneself may lack QuickJS and CodeMirror, but a released one must not.
     ensure!(
-        !(wanted(Part::Site) || wanted(Part::Program)) || tools::quickjs()?.is_some(),
-        "QuickJS is missing: install npm, which fetches it for the site"
+        !(wanted(Part::Site) || wanted(Part::Program))
+            || tools::quickjs()?.is_some() && tools::codemirror()?.is_some(),
+        "QuickJS or CodeMirror is missing: install npm, which fetches them for the site"
     );
 
     for folder in [&release.stage, &release.out] {

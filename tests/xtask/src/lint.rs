@@ -157,6 +157,14 @@ fn lint_javascript(checks: &mut Checks) {
         types.args(["--project", project, "--typeRoots"]).arg(modules.join("@types"));
         checks.check(description, types);
     }
+
+    let Some(codemirror) = checks.step("CodeMirror", tools::codemirror) else { return };
+    let Some(codemirror) = codemirror else {
+        return checks.report_missing_program("checking the editor", "npm");
+    };
+    let mut types = node(tools::TYPESCRIPT);
+    types.args(["--project", "static/editor", "--baseUrl"]).arg(codemirror);
+    checks.check("the types of the editor", types);
 }
 
 fn lint_python(checks: &mut Checks) {

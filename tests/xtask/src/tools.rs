@@ -1,5 +1,5 @@
-//! External tools: the wasm target, `wasm-opt` and QuickJS for builds, and the checkers that tests
-//! run on the site.
+//! External tools: the wasm target, `wasm-opt`, QuickJS and CodeMirror for builds, and the checkers
+//! that tests run on the site.
 //!
 //! Only the wasm target is required. Missing tools are installed once under the cargo home, in a
 //! folder for each version, so that a cache of the cargo home keeps them. Once all are installed,
@@ -29,6 +29,11 @@ const NPM_MANIFESTS: [(&str, &str); 2] = [
 const QUICKJS_MANIFESTS: [(&str, &str); 2] = [
     ("package.json", include_str!("../../../web/programs/engine/quickjs/package.json")),
     ("package-lock.json", include_str!("../../../web/programs/engine/quickjs/package-lock.json")),
+];
+/// The npm manifests that pin CodeMirror and its bundler.
+const CODEMIRROR_MANIFESTS: [(&str, &str); 2] = [
+    ("package.json", include_str!("../../../static/editor/package.json")),
+    ("package-lock.json", include_str!("../../../static/editor/package-lock.json")),
 ];
 /// The npm package with the wasm build of QuickJS.
 pub const QUICKJS_PACKAGE: &str = "@jitl/quickjs-ng-wasmfile-release-sync";
@@ -108,6 +113,15 @@ pub fn node_modules() -> Result<Option<PathBuf>> {
 /// Returns an error if there is no home folder to install it in.
 pub fn quickjs() -> Result<Option<PathBuf>> {
     Ok(npm_packages("QuickJS", QUICKJS_MANIFESTS)?.map(|modules| modules.join(QUICKJS_PACKAGE)))
+}
+
+/// Returns the `node_modules` folder with CodeMirror and esbuild, installing it on first use.
+/// Returns `None` if npm is missing or the installation fails.
+///
+/// # Errors
+/// Returns an error if there is no home folder to install them in.
+pub fn codemirror() -> Result<Option<PathBuf>> {
+    npm_packages("CodeMirror", CODEMIRROR_MANIFESTS)
 }
 
 /// Returns the `node_modules` folder of `manifests`, installing it on first use.
@@ -237,5 +251,20 @@ mod tests {
         for (name, content) in NPM_MANIFESTS {
             assert!(content.contains(&format!(r#""binaryen": "{BINARYEN}.0.0""#)), "{name}");
         }
+    }
+
+    #[test]
+    fn codemirror_is_locked_to_its_exact_versions_and_to_no_registry() -> Result<()> {
+        let [manifest, lock] = CODEMIRROR_MANIFESTS.map(|(_, content)| content);
+        assert!(!lock.contains("\"resolved\""));
+
+        let manifest: serde_json::Value = serde_json::from_str(manifest)?;
+        let lock: serde_json::Value = serde_json::from_str(lock)?;
+        for kind in ["dependencies", "devDependencies"] {
+            for (name, version) in manifest[kind].as_object().context(kind)? {
+                assert_eq!(lock["packages"][format!("node_modules/{name}")]["version"], *version);
+            }
+        }
+        Ok(())
     }
 }

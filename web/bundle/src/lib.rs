@@ -8,6 +8,7 @@ pub mod entry_pages;
 pub mod playground; // The simulator's main page.
 pub mod landing; // The early download of the small program.
 pub mod quickjs; // The engine of students' Raft nodes.
+pub mod editor; // CodeMirror.
 pub mod lab; // The page for experiments and operation histories.
 pub mod module; // The simulator as an ES module.
 pub mod optimise;

@@ -9,8 +9,8 @@ use std::{
 use anyhow::{Context, Result, ensure};
 use clap::{Parser, ValueEnum};
 use switchyard_bundle::{
-    bind::generate_bindings, lab, landing, module, offline, playground, preview_tags, quickjs,
-    single_file, sizes::Sizes, trunk,
+    bind::generate_bindings, editor, lab, landing, module, offline, playground, preview_tags,
+    quickjs, single_file, sizes::Sizes, trunk,
 };
 use xtask::{
     files::list_files,
@@ -58,6 +58,7 @@ fn main() -> Result<()> {
             write_programs(root, &site, profile)?;
             licences::write_for_wasm(root, &site, &Program::ALL)?;
             quickjs::append_licence(&site)?;
+            editor::append_licences(root, &site)?;
             fs::copy(root.join("static/font/LICENSE-OFL"), site.join("LICENSE-OFL"))?;
             preview_tags::write(&site)?;
             landing::add_early_download(&site)?;

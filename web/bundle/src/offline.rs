@@ -17,6 +17,7 @@ use xtask::{
 };
 
 use crate::{
+    editor,
     entry_pages::{EMBED_SCRIPT_FILE, HEADERS_FILE},
     lab, packed, quickjs,
     single_file::SINGLE_FILE_TEMPLATE,
@@ -211,6 +212,7 @@ fn cache_lists(files: &[(String, Vec<u8>)]) -> Result<String> {
         _ if ENTRY_PAGES.contains(&name) => "doors",
         _ if name.ends_with(INTERPRETER_SUFFIX) => "script",
         _ if name.starts_with(quickjs::FILE_PREFIX) => "quickjs",
+        _ if name.starts_with(editor::FILE_PREFIX) => "editor",
         _ if name.starts_with(Program::Engine.package()) => "engine",
         _ if name.starts_with(Program::Small.package()) => "small",
         _ if name.starts_with(Program::Page.package()) && name.ends_with(".wasm") => "playground",
@@ -242,6 +244,7 @@ fn cache_lists(files: &[(String, Vec<u8>)]) -> Result<String> {
         "questions",
         "script",
         "quickjs",
+        "editor",
     ]
     .iter()
     .chain(&LANGUAGES)
@@ -324,7 +327,8 @@ mod tests {
             file("learn/en/a.html", ""),
             file("module/switchyard.js", ""),
             file("zh/index.html", ""),
-            file("play/index.html", "../boot.js ../icon.png"),
+            file("play/index.html", "../boot.js ../icon.png ../editor-0a1b.js"),
+            file("editor-0a1b.js", ""),
             file("questions/questions_bg.wasm", ""),
             file("quickjs-0a1b_bg.wasm", ""),
             file("switchyard-small.wasm", ""),
@@ -338,7 +342,7 @@ mod tests {
         let names: Vec<_> =
             text.split(['"', ' ', '\n']).filter(|part| part.contains(['.', ':'])).collect();
         let expected =
-            "doors: embed/index.html play/index.html en: learn/en/a.html engine: switchyard-engine.wasm lab: lab/page.wasm
+            "doors: embed/index.html play/index.html editor: editor-0a1b.js en: learn/en/a.html engine: switchyard-engine.wasm lab: lab/page.wasm
             labDoor: lab/index.html module: module/switchyard.js playground: switchyard-web.wasm program: boot.js switchyard-web.js
             questions: questions/questions_bg.wasm quickjs: quickjs-0a1b_bg.wasm rare: clip/clip.js script: switchyard-engine_script.wasm shared: index.html icon.png single: embed/offline.tpl
             small: switchyard-small.wasm zh: zh/index.html";

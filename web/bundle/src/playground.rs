@@ -8,7 +8,7 @@ use anyhow::Result;
 use xtask::minify::minify_script;
 use xtask::programs::{Profile, Program};
 
-use crate::{bind::generate_bindings, entry_pages, packed, page, quickjs};
+use crate::{bind::generate_bindings, editor, entry_pages, packed, page, quickjs};
 
 /// The script that follows the loader's `download.js` in a web worker. It calls `reportError`,
 /// because a rejected promise would not reach the page.
@@ -93,7 +93,8 @@ pub fn write_page(
     }
     let programs =
         page::Programs { playground: &playground, small, engine, unpacker: unpacker.as_deref() };
-    entry_pages::write(site, &page::write(root, site, &programs)?)
+    let page = page::write(root, site, &programs)?;
+    entry_pages::write(site, &editor::add_to_page(root, site, &page)?)
 }
 
 pub(crate) fn copy_folder(from: &Path, to: &Path) -> Result<()> {

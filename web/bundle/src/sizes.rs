@@ -14,7 +14,9 @@ use xtask::{
     site::{SCREENSHOTS_FOLDER, first_paint_budget},
 };
 
-use crate::{entry_pages::EMBED_SCRIPT_FILE, lab, packed, page::attribute, quickjs, single_file};
+use crate::{
+    editor, entry_pages::EMBED_SCRIPT_FILE, lab, packed, page::attribute, quickjs, single_file,
+};
 
 // Each budget is about 10 % above the measured size. It catches accidents, and never justifies a
 // worse design.
@@ -41,6 +43,8 @@ const LAB_PAGE_MAX: usize = 208_000;
 const INTERPRETER_MAX: usize = 386_000;
 /// The gzip budget of QuickJS, which is fetched only when a student's Raft node is run.
 const QUICKJS_MAX: usize = 272_000;
+/// The gzip budget of CodeMirror with its languages, which is fetched only when an editor opens.
+const EDITOR_MAX: usize = 227_000;
 /// The gzip budget of the program that answers the students' typed questions.
 const QUESTIONS_MAX: usize = 273_000;
 /// The gzip budget of the script for the custom HTML element that embeds a simulation as a figure.
@@ -220,6 +224,8 @@ impl Sizes {
         let quickjs = sum(&self.rows, "QuickJS".to_owned(), |row| {
             row.name.starts_with(quickjs::FILE_PREFIX) && !packed::is_packing_output(&row.name)
         });
+        let editor =
+            sum(&self.rows, "editor".to_owned(), |row| row.name.starts_with(editor::FILE_PREFIX));
         let questions = sum(&self.rows, "typed questions".to_owned(), |row| {
             row.name.starts_with(QUESTIONS_FOLDER) && !packed::is_packing_output(&row.name)
         });
@@ -235,6 +241,7 @@ impl Sizes {
             (module, MODULE_MAX),
             (interpreter, INTERPRETER_MAX),
             (quickjs, QUICKJS_MAX),
+            (editor, EDITOR_MAX),
             (questions, QUESTIONS_MAX),
             (element, ELEMENT_MAX),
             (single, SINGLE_FILE_MAX + FONT_MAX),
@@ -343,7 +350,7 @@ mod tests {
             "first paint of index.html 2.0 0.9 of 65.0".to_owned(),
         ];
         assert!(expected.iter().all(|line| lines.contains(line)), "{table}");
-        assert!(lines.len() == 20, "{table}");
+        assert!(lines.len() == 21, "{table}");
         assert!(sizes.budget_violations().is_empty());
 
         sizes.rows.push(row("switchyard-web-0a1b_more.js", 1, PLAYGROUND_MAX - 259_999));

@@ -6,7 +6,7 @@ use std::{fs, path::Path};
 use anyhow::Result;
 use xtask::{programs::Profile, site::TOOL_FOLDERS};
 
-use crate::{entry_pages, lab, offline, page, playground, single_file};
+use crate::{editor, entry_pages, lab, offline, page, playground, single_file};
 
 /// The script of the header, and the notes on what is missing under Trunk.
 const HEAD_END: &str = r#"<script type="module" src="../header.js"></script>
@@ -18,7 +18,8 @@ const HEAD_END: &str = r#"<script type="module" src="../header.js"></script>
 /// Returns an error if a file is missing or Trunk's page has an unexpected form.
 pub fn write(root: &Path, site: &Path, engine: &str) -> Result<()> {
     let index = site.join("index.html");
-    entry_pages::write(site, &page::name_worker(&fs::read_to_string(&index)?, engine))?;
+    let page = page::name_worker(&fs::read_to_string(&index)?, engine);
+    entry_pages::write(site, &editor::add_to_page(root, site, &page)?)?;
     // Trunk packs no program, whatever its profile.
     single_file::write(root, site, Profile::Dev)?;
 

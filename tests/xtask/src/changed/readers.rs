@@ -107,6 +107,7 @@ pub const EXTRA_READERS: &[Row] = &[
         &["tests/e2e/quickjs.rs"],
     ),
     (&["web/programs/engine/quickjs"], &["tests/xtask", BROWSER_TESTS]),
+    (&["static/editor"], &["tests/xtask", BROWSER_TESTS]),
     (&["static/own-raft"], &["core/checkers/laboratory"]),
     (&["static/homework"], &["core/course/questions"]),
     (&["static/learn/scenarios"], &["web/view"]),
