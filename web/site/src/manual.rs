@@ -8,6 +8,7 @@
 pub mod schema;
 pub mod examples;
 pub mod fields;
+mod completions;
 #[cfg(test)]
 mod fields_file;
 mod types;
@@ -49,11 +50,12 @@ const EXAMPLE_NODE_SOURCES: [(&str, &str); 5] =
     [("python", "py"), ("javascript", "mjs"), ("rust", "rs"), ("go", "go"), ("go", "mod")];
 
 /// Copies the plot `real.svg`, the screenshots, the example nodes and the library's examples into
-/// the site at `out`, next to the manual's language folders.
+/// the site at `out`, next to the manual's language folders. Also writes the editor's completions.
 ///
 /// # Errors
 /// Returns an error if a file cannot be read or written.
 pub fn copy_files(out: &Path) -> Result<()> {
+    completions::write(&out.join(BOOK.section.folder()))?;
     fs::copy(
         static_folder().join("manual/real.svg"),
         out.join(BOOK.section.folder()).join("real.svg"),
