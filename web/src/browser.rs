@@ -96,7 +96,7 @@ pub fn focus_page() {
 
 /// Takes the focus from a field, which then reports what has been typed into it.
 pub fn end_edit() {
-    if focus_matches("input, textarea") {
+    if focus_matches("input, textarea, [contenteditable]") {
         // If the browser refuses, the field keeps the focus.
         let _ = focused_element().map(|field| field.unchecked_into::<HtmlElement>().blur());
     }
@@ -167,6 +167,11 @@ pub fn window_height() -> f64 {
         .and_then(|window| window.inner_height().ok())
         .and_then(|height| height.as_f64())
         .unwrap_or(800.0)
+}
+
+/// Returns whether the window has two columns. The media query matches the style sheets.
+pub fn has_two_columns() -> bool {
+    matches_media("(min-width: 1024px)")
 }
 
 /// Returns whether two panels fit side by side.

@@ -27,5 +27,5 @@ pub mod drawing;
 pub mod plot;
 pub mod animation_frame;
 pub mod fault_bars;
-// The field for a script or a Raft node.
+// The field for a Raft node, a script or a scenario.
 pub(crate) mod code;

@@ -69,6 +69,7 @@ mod own_raft;
 mod builder;
 mod settings;
 mod script;
+mod code;
 mod presentation;
 mod story;
 mod protocols;
@@ -136,6 +137,7 @@ const SECTIONS: &[Section] = &[
     builder::SECTION,
     settings::SECTION,
     script::SECTION,
+    code::SECTION,
     presentation::SECTION,
     story::SECTION,
     protocols::SECTION,

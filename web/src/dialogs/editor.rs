@@ -1,16 +1,17 @@
-//! The scenario editor, with line numbers, the first error marked at its line, and links to the
-//! manual. Until the text is applied, the run continues and the text is saved as a draft.
+//! The scenario editor, with the first error marked at its line, and links to the manual.
+//! Until the text is applied, the run continues and the text is saved as a draft.
 
 use crate::state::draft::{Draft, DraftEdit, DraftId};
 use crate::state::{Command, Scene};
+use crate::widgets::code::{CodeField, LineMark, Subject};
 use crate::widgets::field_link::field_link;
 use crate::widgets::notes;
+use std::rc::Rc;
 use switchyard_api::scenario::RunConfig;
 use switchyard_view::caret::field_at;
 use switchyard_view::library::{self, describe_error};
 use switchyard_view::text::Text;
-use web_sys::{Element, HtmlTextAreaElement};
-use yew::{Callback, Component, Context, Event, Html, NodeRef, TargetCast, html};
+use yew::{Callback, Component, Context, Html, html};
 
 /// The scenario editor component.
 pub struct ScenarioEditor {
@@ -22,14 +23,14 @@ pub struct ScenarioEditor {
     draft: Draft,
     /// The path of the scenario field at the caret.
     field: String,
-    line_numbers: NodeRef,
-    textarea: NodeRef,
 }
 
 /// A message to the editor.
 pub enum Msg {
-    /// The text was edited, or the caret may have moved.
-    Edited,
+    /// The text was edited.
+    Edited(Rc<str>),
+    /// The caret is at this offset, in UTF-16 code units.
+    Caret(usize),
     /// Discards the draft and restores the text of the current run.
     Discard,
     /// Starts a run from the edited text.
@@ -59,15 +60,16 @@ impl Component for ScenarioEditor {
             original,
             draft,
             field: String::new(),
-            line_numbers: NodeRef::default(),
-            textarea: NodeRef::default(),
         }
     }
 
     fn update(&mut self, cx: &Context<Self>, msg: Msg) -> bool {
-        let Some(textarea) = self.textarea.cast::<HtmlTextAreaElement>() else { return false };
-        let text = match msg {
-            Msg::Edited => textarea.value(),
+        let text = match &msg {
+            Msg::Edited(text) => text.to_string(),
+            Msg::Caret(offset) => {
+                let field = field_at(&self.text, *offset);
+                return std::mem::replace(&mut self.field, field) != self.field;
+            }
             Msg::Discard => self.original.clone(),
             Msg::Apply => {
                 cx.props().emit.emit(Command::OpenText(self.text.clone()));
@@ -84,12 +86,8 @@ impl Component for ScenarioEditor {
             };
             cx.props().send(Command::Draft(self.draft.id().clone(), edit));
         }
-        let field =
-            field_at(&text, textarea.selection_start().ok().flatten().unwrap_or_default() as usize);
-        let changed = text != self.text || field != self.field;
         self.text = text;
-        self.field = field;
-        changed
+        true
     }
 
     fn changed(&mut self, cx: &Context<Self>, old: &Scene) -> bool {
@@ -110,11 +108,9 @@ impl Component for ScenarioEditor {
         // Notes warn of settings that have no effect or are probably mistakes.
         let notes = parsed.as_ref().map(RunConfig::notes).unwrap_or_default();
         let error = parsed.err();
-        let bad_line =
-            error.as_ref().and_then(|error| error.position).map(|(line, _)| line as usize);
+        let bad_line = error.as_ref().and_then(|error| error.position).map(|(line, _)| line as u32);
 
-        let lines = self.text.split('\n').count();
-        let update = cx.link().callback(|()| Msg::Edited);
+        let mark = bad_line.map(|line| LineMark { line, ..LineMark::default() });
         let error_field = error.as_ref().filter(|error| !error.path.is_empty());
         let error_field = error_field.map(|error| field_link(scene, &error.path, "error-field"));
         let status = error.as_ref().map_or_else(
@@ -129,15 +125,8 @@ impl Component for ScenarioEditor {
         html! {
             <>
                 <div class="editor">
-                    <div class="numbers" ref={self.line_numbers.clone()} aria-hidden="true">
-                        { for (1..=lines).map(|line| html! {
-                            <span key={line} class={(Some(line) == bad_line).then_some("bad")}>{ line }</span>
-                        }) }
-                    </div>
-                    <textarea ref={self.textarea.clone()} autofocus=true spellcheck="false" wrap="off" data-testid="editor-text"
-                        aria-label={scene.translate(Text::EditorTitle)} aria-invalid={bad_line.is_some().to_string()}
-                        value={self.text.clone()} onscroll={sync_scroll(&self.line_numbers)}
-                        oninput={update.reform(drop)} onkeyup={update.reform(drop)} onclick={update.reform(drop)} />
+                    <CodeField id="editor-text" subject={Subject::Scenario} text={Rc::from(&*self.text)} {mark} lang={scene.ui.lang}
+                        onedit={cx.link().callback(Msg::Edited)} oncaret={cx.link().callback(Msg::Caret)} />
                 </div>
                 { notes::list(scene.ui.lang, &notes, "editor-notes") }
                 <footer>
@@ -158,24 +147,4 @@ impl Component for ScenarioEditor {
             </>
         }
     }
-
-    fn rendered(&mut self, _cx: &Context<Self>, is_first_render: bool) {
-        if is_first_render && let Some(textarea) = self.textarea.cast::<HtmlTextAreaElement>() {
-            // The caret starts at the end of the text, so move it to the top.
-            let _ = textarea.set_selection_range(0, 0);
-            textarea.set_scroll_top(0);
-        }
-    }
-}
-
-/// Returns a callback that scrolls the line numbers together with the text.
-fn sync_scroll(line_numbers: &NodeRef) -> Callback<Event> {
-    let line_numbers = line_numbers.clone();
-    Callback::from(move |event: Event| {
-        if let Some((line_numbers, textarea)) =
-            line_numbers.cast::<Element>().zip(event.target_dyn_into::<HtmlTextAreaElement>())
-        {
-            line_numbers.set_scroll_top(textarea.scroll_top());
-        }
-    })
 }

@@ -24,7 +24,7 @@ struct RaftState {
     share_count: u32,
 }
 
-/// The request to store the result of a test: a key and a value.
+/// The request to store the result of a test, or a preference: a key and a value.
 #[derive(Clone)]
 struct StoreResult(String, String);
 

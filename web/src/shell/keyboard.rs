@@ -90,6 +90,7 @@ fn is_key_consumed(event: &KeyboardEvent, key: &str) -> bool {
     };
     match focused.tag_name().as_str() {
         "TEXTAREA" | "SELECT" => true,
+        _ if focused.has_attribute("contenteditable") => true,
         "INPUT" => match focused.get_attribute("type").as_deref() {
             Some("range") => key.starts_with("Arrow") || key == "Home" || key == "End",
             Some("radio") => key.starts_with("Arrow") || key == " ",

@@ -1,10 +1,10 @@
-//! Support for user-written policy scripts: syntax highlighting, editing, sample scenarios, and
+//! Support for user-written policy scripts: their errors and fixes, sample scenarios, and
 //! comparison with built-in policies. A script's `Role` is the kind of policy that it implements.
 //!
 //! Scripts from links are untrusted, so every run here takes a bounded number of steps at a time.
 
-pub mod tokens;
-pub mod edit;
+mod words;
+pub mod fix;
 pub mod comparison;
 pub mod comparison_text;
 
@@ -68,14 +68,8 @@ pub fn scripted_role(model: &Model) -> Option<Role> {
 
 /// Infers the role of a script from the function that its `source` defines.
 pub fn infer_role(source: &str) -> Option<Role> {
-    let nonblank_tokens: Vec<_> = tokens::tokenise_lines(source, tokens::Syntax::Rhai)
-        .into_iter()
-        .flatten()
-        .filter(|it| !it.text.trim().is_empty())
-        .collect();
-    let defines = |name: &str| {
-        nonblank_tokens.windows(2).any(|pair| pair[0].text == "fn" && pair[1].text == name)
-    };
+    let words = words::words(source);
+    let defines = |name: &str| words.windows(2).any(|pair| pair == ["fn", name]);
     Role::ALL.into_iter().find(|role| {
         let (main_function, ..) = role.functions()[0];
         defines(main_function)

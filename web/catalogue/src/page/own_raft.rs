@@ -14,9 +14,10 @@ texts! {
 
     OwnRaftTask: "Task", "题目";
     OwnRaftRules: "Rules", "规则";
+    OwnRaftRunTab: "Run", "运行";
+    OwnRaftDivider: "Width of the code", "代码区的宽度";
     OwnRaftRulesIntro: "The checker tests these rules after every step. They are stricter than safety, so that you see the step with the mistake.", "检查器在每一步之后检查下列规则。它们比安全性更严格，这样你看到的就是出错的那一步。";
     OwnRaftSource: "Your Raft node, in JavaScript", "你的 Raft 节点（JavaScript）";
-    OwnRaftLine: "Line {0}: {1}", "第 {0} 行：{1}";
     OwnRaftCaller: "Line {0} led here.", "调用来自第 {0} 行。";
     OwnRaftSaved: "Saved in this browser", "已保存在此浏览器";
     OwnRaftUnsaved: "This browser does not save your code. Download it before you leave.", "此浏览器无法保存你的代码，离开前请先下载。";

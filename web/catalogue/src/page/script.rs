@@ -29,7 +29,6 @@ texts! {
     ScriptRole: "Kind of policy", "策略类型";
     ScriptExamples: "Examples", "示例";
     ScriptSource: "Your policy, in Rhai", "你的策略（Rhai 语言）";
-    ScriptKeys: "Tab indents. To leave the editor, press Escape, then Tab.", "Tab 键缩进。先按 Esc 再按 Tab 可离开编辑器。";
     ScriptClose: "Close the editor", "关闭编辑器";
     ScriptLoading: "Loading the interpreter…", "正在加载解释器…";
     ScriptRuns: "The script runs again when you stop typing.", "停止输入后会自动重新运行。";

@@ -7,7 +7,8 @@
 //! | `connection` | the worker, and its watchdog |
 //! | `playback` | the run that is shown, and the position in it |
 //! | `opening`, `update` | what an address opens; what each button and each answer changes |
-//! | `header`, `verdict`, `editor`, `task`, `picture`, `transport` | the parts of the page |
+//! | `header`, `verdict`, `editor`, `side`, `picture`, `transport` | the parts of the page |
+//! | `task`, `divider` | the markup of the task; the handle that sets the width of the code |
 
 mod draft;
 mod connection;
@@ -17,6 +18,8 @@ mod update;
 mod header;
 mod verdict;
 mod editor;
+mod side;
+mod divider;
 mod task;
 mod picture;
 mod transport;
@@ -30,7 +33,6 @@ use crate::shell::keyboard;
 use crate::state::storage::Storage;
 use crate::state::{Command, Scene};
 use crate::widgets::animation_frame::AnimationFrame;
-use crate::widgets::code;
 use crate::widgets::stylesheet::Stylesheet;
 use connection::Connection;
 use draft::Code;
@@ -113,10 +115,13 @@ enum Msg {
     Answer(RaftAnswer),
     /// An animation frame, at this time in milliseconds.
     Tick(f64),
+    /// The window has another size.
+    Resized,
 }
 
 #[derive(Clone, Copy, PartialEq, Eq)]
 enum Tab {
+    /// The code. A wide window always shows the code, and then this tab adds the picture.
     Code,
     Task,
     Rules,
@@ -167,6 +172,8 @@ struct Workspace {
     last_failure: Option<(Rc<str>, Schedule)>,
 
     tab: Tab,
+    /// Whether the window has two columns.
+    is_wide: bool,
     shows_hint: bool,
     shows_all_fields: bool,
     /// Whether the editor offers to undo a replacement of the code.
@@ -208,6 +215,7 @@ impl Component for Workspace {
             status_source: None,
             last_failure: None,
             tab: Tab::Code,
+            is_wide: browser::has_two_columns(),
             shows_hint: false,
             shows_all_fields: false,
             was_replaced: false,
@@ -261,11 +269,9 @@ impl Component for Workspace {
             event.stop_propagation();
             Msg::Picked(event.data_transfer().and_then(|data| data.files()?.get(0)))
         });
-        let parts =
-            [self.header(), self.verdict(), self.picture(), self.editor(), self.transport()];
+        let parts = [self.header(), self.verdict(), self.side(), self.editor(), self.transport()];
         html! {
             <div class="raft" id="own-raft" data-run={self.playback().map(|_| "")} {ondrop}>
-                <Stylesheet text={code::STYLESHEET} />
                 <Stylesheet text={STYLESHEET} />
                 { for parts }
             </div>
@@ -363,11 +369,12 @@ fn listeners(link: &Scope<Workspace>) -> Vec<EventListener> {
             }
         })
     };
-    vec![listen("keydown", |event| {
+    let keys = listen("keydown", |event| {
         let action = shortcut(event.dyn_ref()?)?;
         event.prevent_default();
         Some(Msg::Action(action))
-    })]
+    });
+    vec![keys, listen("resize", |_| Some(Msg::Resized))]
 }
 
 fn shortcut(event: &KeyboardEvent) -> Option<Action> {

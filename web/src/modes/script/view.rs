@@ -5,15 +5,16 @@
 mod reference;
 mod comparison;
 mod exercise;
+mod source_field;
 
 use crate::browser::{self, save};
 use crate::modes::script::state::{EditorState, ScriptRequest, ScriptStatus, draft_of};
 use crate::stage::stage;
 use crate::state::{Command, Scene, filter_callback};
-use crate::widgets::code::{CodeField, STYLESHEET};
 use crate::widgets::icons::icon;
 use crate::widgets::stylesheet::Stylesheet;
 use comparison::Comparison;
+use source_field::SourceField;
 use std::rc::Rc;
 use switchyard_api::script::{self, Role, Script, Slider};
 use switchyard_view::effective;
@@ -24,6 +25,7 @@ use wasm_bindgen_futures::spawn_local;
 use web_sys::HtmlSelectElement;
 use yew::{Event, Html, Properties, TargetCast, component, html, use_effect_with, use_memo};
 
+const STYLESHEET: &str = include_str!("style.css");
 /// Maximum number of lines of script output that the editor shows.
 const PRINTED_LINES_MAX: usize = 50;
 
@@ -118,7 +120,7 @@ fn code_editor(
                 { restore_button(scene, state) }
                 { download_button(scene, state) }
             </header>
-            <CodeField key={state.role.key()} source={Rc::clone(&state.source)} {fault} {stopped} lang={scene.ui.lang} {ontry} />
+            <SourceField key={state.role.key()} role={state.role} source={Rc::clone(&state.source)} {fault} {stopped} lang={scene.ui.lang} {ontry} />
             <p class="desk-note" role="status" data-testid="script-status">{ note }</p>
             { printed_output(scene, state.role) }
             { reference::sliders(scene, sliders) }

@@ -63,6 +63,11 @@ impl Code {
         *self = Self::read(self.exercise, Rc::clone(&self.starter), student, storage);
     }
 
+    /// Returns the storage key, which no other code has.
+    pub fn key(&self) -> String {
+        self.draft.id().key("")
+    }
+
     pub fn text(&self) -> &Rc<str> {
         self.draft.text().unwrap_or(&self.starter)
     }

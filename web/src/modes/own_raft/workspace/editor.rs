@@ -1,29 +1,27 @@
-//! The card with the code, the task and the rules, and with the fields of the selected step.
+//! The card with the code, and with the fields of the selected step.
 
-use super::verdict::{SENTENCE_CHARS_MAX, cited_rule};
-use super::{Action, Button, Msg, Status, Tab, Workspace, task};
+use super::draft::Code;
+use super::verdict::SENTENCE_CHARS_MAX;
+use super::{Action, Button, Msg, Status, Tab, Workspace};
 use crate::shell::files::take_picked_files;
-use crate::widgets::code::{CodeField, LineMark};
+use crate::widgets::code::{CodeField, LineMark, Subject};
 use crate::widgets::icons::icon;
 use std::rc::Rc;
-use switchyard_own_raft::Rule;
 use switchyard_text::truncate_with_ellipsis;
 use switchyard_view::own_raft::{RaftAddress, field_rows};
-use switchyard_view::script::tokens::Syntax;
 use switchyard_view::text::Text;
 use yew::{Event, Html, html};
 
 impl Workspace {
     pub(super) fn editor(&self) -> Html {
-        let tab = |name, label, tab| {
-            let button = Button::new(name, "raft-tab").pressed(tab == self.tab);
-            self.button(button, Html::from(label), Some(Action::ShowTab(tab)))
-        };
-        let tabs = [
-            tab("tab-code", "raft.js", Tab::Code),
-            tab("tab-task", self.translate(Text::OwnRaftTask), Tab::Task),
-            tab("tab-rules", self.translate(Text::OwnRaftRules), Tab::Rules),
-        ];
+        let mut tabs = Vec::new();
+        if self.is_wide {
+            tabs.push(html! { <h3 id="raft-tab-code" tabindex="-1">{ "raft.js" }</h3> });
+        } else {
+            tabs.push(self.tab_button("tab-code", "raft.js", Tab::Code));
+            tabs.extend(self.text_tabs());
+        }
+        let text_tab = if self.is_wide { None } else { self.text_tab() };
         let is_stored = self.draft.as_ref().is_some_and(|draft| draft.is_stored());
         let onchange =
             self.link.callback(|event: Event| Msg::Picked(take_picked_files(&event).pop()));
@@ -31,16 +29,16 @@ impl Workspace {
         html! {
             <div class="raft-editor">
                 <header>
-                    { for tabs }
+                    <>{ for tabs }</>
                     <small data-testid="raft-saved">{ if is_stored { self.translate(Text::OwnRaftSaved) } else { "" } }</small>
                     <>{ for self.tools() }</>
                     <input type="file" id="raft-file" data-testid="raft-file" hidden=true accept=".js,.mjs,.txt" {onchange} />
                 </header>
                 { self.editor_notice() }
                 // The field stays while it is hidden, so that it keeps its history of edits.
-                <div class="raft-code" hidden={self.tab != Tab::Code}>{ self.code_field() }</div>
+                <div class="raft-code" hidden={!self.shows_code()}>{ self.code_field() }</div>
                 // An absent child would shift the others, and so replace the focused field.
-                { self.text_tab().unwrap_or_default() }
+                { text_tab.unwrap_or_default() }
                 { self.step_fields().unwrap_or_default() }
             </div>
         }
@@ -106,62 +104,41 @@ impl Workspace {
         }
     }
 
+    fn shows_code(&self) -> bool {
+        self.is_wide || self.tab == Tab::Code
+    }
+
     fn code_field(&self) -> Option<Html> {
-        let source = Rc::clone(self.source()?);
-        let is_marked = !self.is_edited() && self.tab == Tab::Code;
-        let mark = if is_marked { self.line_mark() } else { None };
+        let text = Rc::clone(self.source()?);
+        let mark = if self.shows_code() && !self.is_edited() { self.line_mark() } else { None };
+        // Each draft gets a field of its own, so that undo never brings in the code of another.
+        let key = self.draft.as_ref().map(Code::key).unwrap_or_default();
         Some(html! {
-            <CodeField {source} syntax={Syntax::JavaScript} {mark} is_read_only={self.draft.is_none()} lang={self.lang} ontry={self.link.callback(Msg::Edited)} />
+            <CodeField {key} id="script" subject={Subject::RaftNode} {text} {mark} is_read_only={self.draft.is_none()} lang={self.lang}
+                onedit={self.link.callback(Msg::Edited)} />
         })
     }
 
     fn line_mark(&self) -> Option<LineMark> {
-        let (line, note, caller) = match &self.status {
-            Status::Problem(_, reason, line) => ((*line)?, reason, None),
+        let (line, note, callers) = match &self.status {
+            Status::Problem(_, reason, line) => ((*line)?, reason, Vec::new()),
             Status::Shown(playback) => {
                 let line = playback.failure()?.line.as_ref()?;
-                (line.number, &line.note, line.callers.first())
+                (line.number, &line.note, line.callers.clone())
             }
             _ => return None,
         };
 
         // A helper that sets a timer or saves is often right, and the mistake is in calling it.
         let mut sentences = vec![truncate_with_ellipsis(note.get(self.lang), SENTENCE_CHARS_MAX)];
+        let caller = callers.first();
         sentences.extend(caller.map(|line| self.numbered(Text::OwnRaftCaller, *line as usize)));
-        Some(LineMark { line, note: self.lang.join_sentences(sentences) })
-    }
-
-    fn text_tab(&self) -> Option<Html> {
-        let (label, blocks) = match (self.tab, &self.task) {
-            (Tab::Code, _) => return None,
-            (Tab::Task, Some(Ok(text))) => (Text::OwnRaftTask, task::render(text, self.stage)),
-            (Tab::Task, Some(Err(message))) => (Text::OwnRaftTask, task::render_blocks(message)),
-            (Tab::Task, None) => (Text::OwnRaftTask, Vec::new()),
-            (Tab::Rules, _) => (Text::OwnRaftRules, task::render_blocks(&self.rules())),
-        };
-        let label = self.translate(label);
-        Some(html! {
-            <section key={label} class="raft-text" data-testid="raft-text" tabindex="0" aria-label={label}>{ for blocks }{ self.lesson_link() }</section>
-        })
-    }
-
-    /// Returns the rules up to the selected stage in the markup of the task, the newest first.
-    fn rules(&self) -> String {
-        let mut text = self.translate(Text::OwnRaftRulesIntro).to_owned();
-        for stage in
-            switchyard_own_raft::Stage::ALL.into_iter().rev().filter(|it| *it <= self.stage)
-        {
-            text += &format!("\n\n## {} {}\n", stage.number(), stage.title(self.lang));
-            for rule in Rule::ALL.iter().filter(|rule| rule.stage() == stage) {
-                text += &format!("\n- {}", cited_rule(*rule, self.lang));
-            }
-        }
-        text
+        Some(LineMark { line, note: self.lang.join_sentences(sentences), callers, culprit: None })
     }
 
     /// Renders the fields of the selected step. In a free run that is the selected node's last one.
     fn step_fields(&self) -> Option<Html> {
-        if self.tab != Tab::Code {
+        if !self.shows_code() {
             return None;
         }
         let playback = self.playback()?;

@@ -37,6 +37,7 @@ impl Workspace {
             Msg::Fetched(path, content) => self.on_fetched(&path, content),
             Msg::Answer(answer) if self.connection.receive(&answer) => self.on_answer(answer),
             Msg::Answer(_) => return false,
+            Msg::Resized => self.is_wide = browser::has_two_columns(),
             Msg::Tick(ms) => {
                 let Status::Shown(playback) = &mut self.status else { return false };
                 return playback.advance(ms, self.speed);
@@ -68,7 +69,7 @@ impl Workspace {
     }
 
     pub(super) fn show_failure(&mut self, failure: Box<Failure>) {
-        if failure.line.is_some() {
+        if failure.line.is_some() || self.is_wide {
             self.tab = Tab::Code;
         }
         self.selected_node = failure.node.unwrap_or(0);
@@ -221,6 +222,7 @@ impl Workspace {
     fn run_freely(&mut self) {
         if self.begin_job().is_some() {
             self.seed += 1;
+            self.tab = Tab::Code;
             let play = FreePlay::new(self.stage, self.node_count, self.seed);
             let is_playing = !browser::prefers_reduced_motion();
             self.status =
