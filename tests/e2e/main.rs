@@ -56,6 +56,7 @@ mod script;
 mod quickjs; // The engine of students' Raft nodes.
 mod puzzles;
 mod own_raft;
+mod editor;
 mod widths;
 mod tooltips;
 mod menu;

@@ -443,6 +443,7 @@ async fn a_link_with_a_script_opens_without_a_network_once_a_script_has_run() ->
         page.devtools_command("Network.clearBrowserCache", json!({})).await?;
         page.client.goto("about:blank").await?;
         page.client.goto(link.as_str()).await?;
+        crate::editor::wait_for_editor(page, "script").await?;
         page.expect_text("rival-0-0", &["10.3 s"]).await.map(drop)
     })
     .await

@@ -146,10 +146,11 @@ async fn check_scheduling_sandbox(page: &Page) -> Result<()> {
 /// Tests the unfinished Raft, which runs in QuickJS in a worker, and counts the notes of its fault.
 async fn check_raft_starter(page: &Page) -> Result<()> {
     page.load("play/#raft").await?;
+    crate::editor::wait_for_editor(page, "script").await?;
     page.click("raft-test").await?;
     page.expect_text("raft-verdict", &["election timer"]).await?;
     let has_one_note =
-        "['.code-note', '#script-fault'].filter((css) => one(css)?.offsetHeight > 1).length === 1";
+        "['.code-note', '.code-message'].filter((css) => one(css)?.offsetHeight > 1).length === 1";
     page.wait_for_js("exactly one note", has_one_note).await
 }
 

@@ -7,6 +7,7 @@ use fantoccini::key::Key;
 use serde_json::json;
 
 use crate::accessibility::{axe_source, check_accessibility};
+use crate::editor::{expect_code, wait_for_editor};
 use crate::harness::{Page, with_page};
 use crate::sharing::copy_share_link;
 use switchyard_support::Edited as _;
@@ -23,8 +24,7 @@ async fn open(page: &Page, fragment: &str) -> Result<()> {
 }
 
 async fn expect_source(page: &Page, source: &str) -> Result<()> {
-    let condition = format!("one('#script')?.value === {}", json!(source));
-    page.wait_for_js("the editor's text", &condition).await
+    expect_code(page, "script", source).await
 }
 
 async fn expect_verdict(page: &Page, kind: &str) -> Result<()> {
@@ -34,8 +34,8 @@ async fn expect_verdict(page: &Page, kind: &str) -> Result<()> {
 /// Waits until the marked line contains `code` and is within the visible part of the editor.
 async fn expect_mark(page: &Page, code: &str) -> Result<()> {
     let condition = format!(
-        "one('.wrong')?.textContent.includes({}) && ((line, field) => line.top >= field.top && \
-         line.top < field.bottom)(...['.wrong', '.code'].map((it) => one(it).getBoundingClientRect()))",
+        "one('.code-wrong')?.textContent.includes({}) && ((line, field) => line.top >= field.top && \
+         line.top < field.bottom)(...['.code-wrong', '.code'].map((it) => one(it).getBoundingClientRect()))",
         json!(code)
     );
     page.wait_for_js(&format!("the mark on {code}"), &condition).await
@@ -50,6 +50,7 @@ async fn check_with_axe(page: &Page, view: &str) -> Result<()> {
 async fn the_starter_fails_stage_1_and_is_edited_by_keyboard_alone() -> Result<()> {
     with_page("own_raft_keyboard", async |page| {
         open(page, "raft").await?;
+        wait_for_editor(page, "script").await?;
         for _ in 0..40 {
             page.press(&[Key::Tab]).await?;
             if page.evaluate("return document.activeElement.id == 'script'", Vec::new()).await? {
@@ -66,10 +67,11 @@ async fn the_starter_fails_stage_1_and_is_edited_by_keyboard_alone() -> Result<(
         page.press(&[Key::Tab]).await?;
         page.expect_focus("raft-fields").await?;
         page.press_with_shift(Key::Tab).await?;
-        page.type_text("{").await?;
-        page.press(&[Key::Enter]).await?;
-        expect_source(page, &format!("{{\n  {STARTER}")).await?;
-        page.wait_for_js("no result", "one('#raft-stage-1.untested') && !one('.wrong')").await?;
+        page.type_text(";").await?;
+        page.press(&[Key::Tab]).await?;
+        expect_source(page, &format!(";  {STARTER}")).await?;
+        page.wait_for_js("no result", "one('#raft-stage-1.untested') && !one('.code-wrong')")
+            .await?;
         page.press(&[Key::Escape, Key::Tab]).await?;
         page.expect_focus("raft-fields").await.map(drop)
     })

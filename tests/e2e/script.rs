@@ -9,6 +9,7 @@ use switchyard::link::Link;
 use switchyard::script::{Role, Script};
 
 use crate::accessibility::{axe_source, check_accessibility};
+use crate::editor::{expect_code, wait_for_editor};
 use crate::harness::{Page, with_page};
 
 const SJF: &str = "fn key(task, now) {\n    task.work\n}";
@@ -16,11 +17,7 @@ const SJF: &str = "fn key(task, now) {\n    task.work\n}";
 /// Waits until the editor contains `source`. The text area is filled only after it has been
 /// rendered.
 async fn wait_for_source(page: &Page, source: &str) -> Result<()> {
-    page.wait_for(source, async || {
-        Ok(page.find("script").await?.prop("value").await?.filter(|text| text == source))
-    })
-    .await
-    .map(drop)
+    expect_code(page, "script", source).await
 }
 
 async fn has_fetched_the_interpreter(page: &Page) -> Result<bool> {
@@ -45,11 +42,11 @@ async fn shortest_job_first_is_typed_lowers_the_mean_wait_and_opens_from_its_lin
             "the interpreter's file has another name"
         );
 
-        page.fill("script", "fn key(task, now) {").await?;
+        wait_for_editor(page, "script").await?;
+        page.fill("script", "fn key(task, now) ").await?;
+        page.type_text("{").await?;
         page.press(&[Key::Enter]).await?;
         page.type_text("task.wrok").await?;
-        page.press(&[Key::Enter]).await?;
-        page.type_text("}").await?;
         page.expect_text("script-fault", &["Line 2", "wrok"]).await?;
         page.expect_text("rival-0-0", &["10.3 s"]).await?;
         // axe-core is an accessibility checker that runs in the page.
@@ -59,7 +56,7 @@ async fn shortest_job_first_is_typed_lowers_the_mean_wait_and_opens_from_its_lin
         page.click("script-fix").await?;
         page.expect_text("rival-0-0", &["5.6 s"]).await?;
         wait_for_source(page, SJF).await?;
-        page.press(&[Key::Escape, Key::Tab]).await?;
+        page.press(&[Key::Tab]).await?;
         ensure!(
             page.evaluate::<bool>("return document.activeElement.id != 'script'", Vec::new())
                 .await?,

@@ -69,6 +69,7 @@ async fn the_page_starts_when_trunk_builds_it_and_when_trunk_serves_it() -> Resu
         page.expect_text("story-say", &["These five computers"]).await?;
 
         page.load("play/#raft").await?;
+        crate::editor::wait_for_editor(page, "script").await?;
         page.click("raft-test").await?;
         page.expect_text("raft-verdict", &["election timer"]).await.map(drop)
     })

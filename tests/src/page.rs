@@ -105,7 +105,7 @@ const ringed = (style) => style.outlineStyle !== "none" && parseFloat(style.outl
 const around = [it, it.closest("label"), it.closest(".editor"), it.querySelector("rect")].filter((one) => one);
 return {
   id: it.dataset.testid ?? (it.id || it.className?.toString() || it.tagName),
-  seen: around.some((one) => ringed(getComputedStyle(one))) || ringed(getComputedStyle(it, "::after")),
+  seen: around.some((one) => ringed(getComputedStyle(one))) || ringed(getComputedStyle(it.closest("switchyard-editor") ?? it, "::after")),
 };"#;
 
 const EVENTS_SCRIPT: &str = r#"
@@ -426,6 +426,17 @@ impl Page {
     pub async fn fill(&self, id: &str, text: &str) -> Result<()> {
         let script = "
             const field = document.querySelector(`[data-testid=\"${arguments[0]}\"]`);
+            // CodeMirror renders only the lines in view, so its text is selected by key and pasted over.
+            const content = field.parentElement.querySelector(':scope > .cm-editor .cm-content');
+            if (content) {
+              content.focus();
+              const modifier = /Mac/.test(navigator.platform) ? 'metaKey' : 'ctrlKey';
+              content.dispatchEvent(new KeyboardEvent('keydown', { key: 'a', [modifier]: true }));
+              const clipboardData = new DataTransfer();
+              clipboardData.setData('text/plain', arguments[1]);
+              content.dispatchEvent(new ClipboardEvent('paste', { clipboardData }));
+              return field.value === arguments[1];
+            }
             field.focus();
             field.select();
             return document.execCommand(arguments[1] ? 'insertText' : 'delete', false, arguments[1])";

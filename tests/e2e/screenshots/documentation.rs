@@ -42,7 +42,7 @@ const ELECTION_STEPS_MAX: usize = 400;
 /// out of the window, hides the exercise's title, and scrolls to the line before the marked one.
 const JOIN_VERDICT_AND_MARK: &str = "
     const [picture, notice, code, mark] =
-      ['.raft-picture', '.raft-notice', '.code', '.wrong'].map((css) => document.querySelector(css));
+      ['.raft-picture', '.raft-notice', '.cm-scroller', '.code-wrong'].map((css) => document.querySelector(css));
     Object.assign(picture.style, { position: 'fixed', top: '100%', width: `${picture.offsetWidth}px` });
     notice.hidden = true;
     code.scrollTop += mark.previousElementSibling.getBoundingClientRect().top - code.getBoundingClientRect().top";
@@ -155,10 +155,17 @@ async fn a_broken_rule_is_pictured_with_its_line() -> Result<()> {
         // The window is high enough to show the editor without scrolling.
         page.set_viewport(STRIP_WIDTH, 1400).await?;
         page.load("play/#raft-bug=4").await?;
-        page.wait_for_js("the exercise", "one('#script')?.value.includes('storeEntries')").await?;
+        page.wait_for_js(
+            "the exercise",
+            "one('[data-testid=script]')?.value.includes('storeEntries')",
+        )
+        .await?;
         page.click("raft-test").await?;
-        page.wait_for_js("the mark", "one('.raft-verdict[data-kind=failed]') && one('.wrong')")
-            .await?;
+        page.wait_for_js(
+            "the mark",
+            "one('.raft-verdict[data-kind=failed]') && one('.code-wrong')",
+        )
+        .await?;
         settle(page).await?;
         page.evaluate::<()>(JOIN_VERDICT_AND_MARK, Vec::new()).await?;
         save_strip(page, "raft-editor", Crop::From(".raft-verdict")).await
