@@ -3,10 +3,10 @@
 // The hidden text area remains the page's only interface. Each edit is copied to it and announced by its `input` event, and its
 // `change` event says that the page has replaced the text. web/src/widgets/code.rs is the other side.
 import { closeBrackets } from "@codemirror/autocomplete";
-import { history, isolateHistory } from "@codemirror/commands";
+import { history, isolateHistory, undoDepth } from "@codemirror/commands";
 import { bracketMatching, indentOnInput } from "@codemirror/language";
 import { search } from "@codemirror/search";
-import { Compartment, EditorState } from "@codemirror/state";
+import { Compartment, EditorState, Transaction } from "@codemirror/state";
 import { EditorView, highlightActiveLine, highlightActiveLineGutter, highlightSpecialChars, lineNumbers } from "@codemirror/view";
 import { keys } from "./keys.js";
 import { language } from "./languages.js";
@@ -57,8 +57,8 @@ class Editor extends HTMLElement {
     const view = new EditorView({ parent: this, doc: area.value, selection, extensions: this.#extensions() });
     this.#view = view;
 
-    // The page moves the focus by this ID.
-    view.contentDOM.id = area.id;
+    // The page moves the focus by this ID, and a dialog that opens later looks for `autofocus`.
+    Object.assign(view.contentDOM, { id: area.id, autofocus: area.autofocus });
     area.removeAttribute("id");
     if (hasFocus) view.focus();
     area.hidden = true;
@@ -131,7 +131,9 @@ class Editor extends HTMLElement {
     while (start + end < shorter && old.at(-1 - end) === text.at(-1 - end)) end += 1;
 
     const changes = { from: start, to: old.length - end, insert: text.slice(start, text.length - end) };
-    view.dispatch({ changes, annotations: isolateHistory.of("full") });
+    // The editor may have opened before the page wrote its first text, and undo must not go back to that empty state.
+    const isFirstText = old === "" && undoDepth(view.state) === 0;
+    view.dispatch({ changes, annotations: [isolateHistory.of("full"), Transaction.addToHistory.of(!isFirstText)] });
     this.#showMark();
   }
 }

@@ -1,7 +1,7 @@
 //! Tests of the field for code: CodeMirror's help with typing, the plain text area that serves
 //! without it, and the layout around a student's Raft.
 
-use anyhow::{Result, ensure};
+use anyhow::Result;
 use fantoccini::key::Key;
 use serde_json::json;
 use switchyard_support::Edited as _;
@@ -126,6 +126,7 @@ async fn a_script_is_completed_and_an_example_is_undone() -> Result<()> {
         let typed = "fn key(task, now) {\n    task.remaining\n}";
         expect_code(page, "script", typed).await?;
 
+        page.expect_text("rival-0-0", &["5.6 s"]).await?;
         let example = switchyard::script::Role::Queue.examples().last().expect("there is one");
         page.select_option("script-examples", example.key).await?;
         expect_code(page, "script", example.source).await?;
