@@ -108,7 +108,7 @@ impl Component for ScenarioEditor {
         // Notes warn of settings that have no effect or are probably mistakes.
         let notes = parsed.as_ref().map(RunConfig::notes).unwrap_or_default();
         let error = parsed.err();
-        let bad_line = error.as_ref().and_then(|error| error.position).map(|(line, _)| line as u32);
+        let bad_line = error.as_ref().and_then(|error| error.position).map(|(line, _)| line);
 
         let mark = bad_line.map(|line| LineMark { line, ..LineMark::default() });
         let error_field = error.as_ref().filter(|error| !error.path.is_empty());
