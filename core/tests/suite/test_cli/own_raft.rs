@@ -170,8 +170,7 @@ fn a_rule_of_speed_is_named_as_such_and_can_be_left_out() {
 #[test]
 fn the_child_processes_give_the_verdict_of_a_single_checker() {
     let folder = Folder::new();
-    let late_bug =
-        edit(CORRECT, "node.term += 1;", "node.term += node.term === 20 ? -1 : 1;");
+    let late_bug = edit(CORRECT, "node.term += 1;", "node.term += node.term === 20 ? -1 : 1;");
     for source in [CORRECT, &late_bug] {
         let checker = Checker::new(switchyard_quickjs::load(source).unwrap());
         let report = folder.raft_json("raft.js", source, "raft-1 --walks 100");
