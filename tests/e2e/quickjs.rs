@@ -7,7 +7,7 @@ mod cases;
 use anyhow::{Context, Result, bail, ensure};
 use serde_json::json;
 use switchyard::lab::external::Checker;
-use switchyard_own_raft::{FreeAction, FreePlan, FreeRun, Stage, Verdict, WALKS_PER_TEST};
+use switchyard_own_raft::{Batch, BatchResult, FreeAction, FreePlan, FreeRun, Stage, Verdict};
 use switchyard_support::Edited as _;
 use switchyard_view::worker::WorkerRequest;
 use switchyard_view::worker::raft::{RaftAnswer, RaftJob};
@@ -17,7 +17,7 @@ use crate::harness::{Page, with_page};
 const CORRECT: &str = include_str!("../../core/checkers/laboratory/tests/nodes/correct.js");
 
 /// The script that sends a request, to a new worker if asked, and collects the answers except for
-/// progress. A new worker does not first finish the search for the last failure's consequence.
+/// progress.
 const SEND: &str = "
     const [request, isNew] = arguments;
     window.answers = [];
@@ -27,7 +27,7 @@ const SEND: &str = "
     const worker = window.raftWorker = new Worker(loader, { name: 'playground' });
     worker.onmessage = ({ data }) => {
         if (data === '\"Ready\"') worker.postMessage([request]);
-        else if (!String(data).startsWith('{\"Progress')) window.answers.push(String(data));
+        else if (!String(data).startsWith('\"Progress')) window.answers.push(String(data));
     };";
 
 /// Checks that the worker's first answer to `job` is `expected`.
@@ -60,11 +60,17 @@ fn plan() -> FreePlan {
 async fn expect_same_failure(page: &Page, right: &str, wrong: &str) -> Result<()> {
     let source = CORRECT.edited(right, wrong);
     let Ok(program) = switchyard_quickjs::load(&source) else { bail!("{wrong} is refused") };
-    let verdict = Checker::new(program).test(Stage::Persistence, WALKS_PER_TEST, &mut |_| true);
-    let Verdict::Failed(failure) = verdict else { bail!("{wrong} is not found") };
+    let batch =
+        Batch { stage: Stage::Persistence, walks: 0..200, total_walks: 200, checks_speed: true };
+    let result = Checker::new(program).test_batch(&batch, &mut |_| true);
+    let BatchResult::Failed(Verdict::Failed(failure)) = result else {
+        bail!("{wrong} is not found")
+    };
 
-    let job = RaftJob::Test(source, Stage::Persistence, None);
-    expect(page, job, &RaftAnswer::Failed(failure), true).await.context(wrong.to_owned())
+    let expected = RaftAnswer::Tested(BatchResult::Failed(failure));
+    expect(page, RaftJob::Test(source, batch, None), &expected, true)
+        .await
+        .context(wrong.to_owned())
 }
 
 #[tokio::test]

@@ -7,6 +7,7 @@ texts! {
     OwnRaftStages: "Stages", "阶段";
     OwnRaftUntested: "not tested", "尚未测试";
     OwnRaftPassed: "passed", "已通过";
+    OwnRaftPassedSoFar: "passed so far", "暂时通过";
     OwnRaftFailed: "failed", "未通过";
     OwnRaftPassedEarlier: "passed by earlier code", "之前的代码曾通过";
     OwnRaftTest: "Test stage {0}", "测试第 {0} 阶段";
@@ -17,6 +18,7 @@ texts! {
     OwnRaftRunTab: "Run", "运行";
     OwnRaftDivider: "Width of the code", "代码区的宽度";
     OwnRaftRulesIntro: "The checker tests these rules after every step. They are stricter than safety, so that you see the step with the mistake.", "检查器在每一步之后检查下列规则。它们比安全性更严格，这样你看到的就是出错的那一步。";
+    OwnRaftSpeedRules: "Breaking the following rules only costs time, so they are reported last.", "违反下列规则只会耽误时间，所以它们最后才报告。";
     OwnRaftSource: "Your Raft node, in JavaScript", "你的 Raft 节点（JavaScript）";
     OwnRaftCaller: "Line {0} led here.", "调用来自第 {0} 行。";
     OwnRaftSaved: "Saved in this browser", "已保存在此浏览器";
@@ -53,6 +55,11 @@ texts! {
     OwnRaftProgress: "{0} of {1} random runs have broken no rule.", "共 {1} 次随机运行，已有 {0} 次没有违反规则。";
     OwnRaftCancelled: "You cancelled the test.", "你取消了测试。";
     OwnRaftStagePassed: "Stage {0} is passed.", "第 {0} 阶段已通过。";
+    OwnRaftStagePassedSoFar: "Stage {0} is passed so far.", "第 {0} 阶段暂时通过。";
+    OwnRaftSearchGoesOn: "You can go on. You will be told if a later run finds a bug.", "你可以继续。后面的运行如果发现缺陷，会告诉你。";
+    OwnRaftSafetySearch: "The search for a worse bug goes on.", "还在继续寻找更严重的缺陷。";
+    OwnRaftLateBug: "A later run of stage {0} has found a bug.", "第 {0} 阶段后面的一次运行发现了缺陷。";
+    OwnRaftLateWalk: "The first runs passed, but run {0} has found this bug.", "前面的运行都通过了，但第 {0} 次运行发现了这个缺陷。";
     OwnRaftPassDetail: "Your nodes broke no rule in {0} random runs with {1} events. That is good evidence, but no proof.", "在 {0} 次随机运行、共 {1} 个事件中，你的节点没有违反任何规则。这是有力的证据，但不是证明。";
     OwnRaftNextStage: "Go to stage {0}", "进入第 {0} 阶段";
     OwnRaftCannotRun: "Your code cannot run.", "你的代码无法运行。";
@@ -75,6 +82,9 @@ texts! {
     OwnRaftStartOf: "The start of {0}", "{0} 启动";
     OwnRaftAllFields: "Show all fields", "显示所有字段";
     OwnRaftChangedFields: "Show only changes", "只显示变化";
+    OwnRaftClues: "Other lines to look at", "其他值得检查的行";
+    OwnRaftReads: "What each line read", "各行读到的值";
+    OwnRaftLine: "Line {0}", "第 {0} 行";
     OwnRaftBefore: "{0} before", "{0}（之前）";
     OwnRaftAfter: "{0} after", "{0}（之后）";
     OwnRaftCommand: "command {0}", "命令 {0}";

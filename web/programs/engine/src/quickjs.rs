@@ -4,10 +4,11 @@
 //! trap. The JavaScript that comes with the build can only instantiate asynchronously, so this
 //! module calls the binary directly. It gives QuickJS no clock, no files and no network.
 
-use js_sys::{Array, Function, Object, Promise, Reflect, Uint8Array, WebAssembly};
+use js_sys::{Function, Object, Promise, Reflect, Uint8Array, WebAssembly};
 use std::rc::Rc;
 use switchyard_own_raft::javascript::{self, Interpreter, Meter};
 use switchyard_own_raft::{CodeError, Program, limits};
+use wasm_bindgen::prelude::wasm_bindgen;
 use wasm_bindgen::{JsCast, JsValue, closure::Closure};
 use wasm_bindgen_futures::JsFuture;
 
@@ -19,30 +20,93 @@ const COMPILE_FUNCTION: &str = "compileQuickjs";
 const STACK_BYTES: u32 = 80 * 1024;
 const WASM_PAGE_BYTES: usize = 64 * 1024;
 
-/// The minified names in the version that `web/programs/engine/quickjs/package.json` pins. The file
-/// `emscripten-module.browser.mjs` of that package maps them to the names in the comments.
+/// The minified names of the imports in the version that `web/programs/engine/quickjs/package.json`
+/// pins. The file `emscripten-module.browser.mjs` of that package maps these, and those of
+/// [`Exports`], to the names in the comments.
 mod names {
     pub const IMPORT_MODULE: &str = "a";
     pub const MEMORY: &str = "a";
     pub const SHOULD_INTERRUPT: &str = "i"; // callbacks.shouldInterrupt
     /// The other imports, for which it is enough to return 0.
     pub const UNUSED_IMPORTS: &str = "bcdefghjklmnopqrstu";
+}
 
-    pub const INITIALISE: &str = "v"; // Called before onRuntimeInitialized.
-    pub const MALLOC: &str = "w"; // _malloc
-    pub const FREE: &str = "N"; // _free
-    pub const NEW_RUNTIME: &str = "L"; // _QTS_NewRuntime
-    pub const SET_STACK_SIZE: &str = "E"; // _QTS_RuntimeSetMaxStackSize
-    pub const ENABLE_INTERRUPTS: &str = "Ga"; // _QTS_RuntimeEnableInterruptHandler
-    pub const NEW_CONTEXT: &str = "O"; // _QTS_NewContext
-    pub const EVAL: &str = "qa"; // _QTS_Eval
-    pub const CALL: &str = "na"; // _QTS_Call
-    pub const RESOLVE_EXCEPTION: &str = "oa"; // _QTS_ResolveException
-    pub const NEW_NUMBER: &str = "Z"; // _QTS_NewFloat64
-    pub const NEW_STRING: &str = "$"; // _QTS_NewString
-    pub const GET_STRING: &str = "aa"; // _QTS_GetString
-    pub const FREE_STRING: &str = "T"; // _QTS_FreeCString
-    pub const FREE_VALUE: &str = "Q"; // _QTS_FreeValuePointer
+/// An address in the instance's memory. QuickJS's values are passed by address too.
+type Address = u32;
+
+#[wasm_bindgen]
+extern "C" {
+    /// A typed array, with a method that `js_sys` does not declare.
+    type Bytes;
+
+    #[wasm_bindgen(method, js_name = "indexOf")]
+    fn index_of(this: &Bytes, byte: u8, start: Address) -> Address;
+
+    /// The functions of an instance. Each returns an error after a trap.
+    type Exports;
+
+    // This is called before onRuntimeInitialized.
+    #[wasm_bindgen(method, catch, js_name = "v")]
+    fn initialise(this: &Exports) -> Result<(), JsValue>;
+    // _malloc
+    #[wasm_bindgen(method, catch, js_name = "w")]
+    fn allocate(this: &Exports, bytes: u32) -> Result<Address, JsValue>;
+    // _free
+    #[wasm_bindgen(method, catch, js_name = "N")]
+    fn deallocate(this: &Exports, address: Address) -> Result<(), JsValue>;
+    // _QTS_NewRuntime
+    #[wasm_bindgen(method, catch, js_name = "L")]
+    fn new_runtime(this: &Exports) -> Result<Address, JsValue>;
+    // _QTS_RuntimeSetMaxStackSize
+    #[wasm_bindgen(method, catch, js_name = "E")]
+    fn set_stack_size(this: &Exports, runtime: Address, bytes: u32) -> Result<(), JsValue>;
+    // _QTS_RuntimeEnableInterruptHandler
+    #[wasm_bindgen(method, catch, js_name = "Ga")]
+    fn enable_interrupts(this: &Exports, runtime: Address) -> Result<(), JsValue>;
+    // _QTS_NewContext
+    #[wasm_bindgen(method, catch, js_name = "O")]
+    fn new_context(this: &Exports, runtime: Address, intrinsics: u32) -> Result<Address, JsValue>;
+    // _QTS_Eval, whose two last arguments may be left out as zeros
+    #[wasm_bindgen(method, catch, js_name = "qa")]
+    fn eval(
+        this: &Exports,
+        context: Address,
+        code: Address,
+        length: u32,
+        file_name: Address,
+    ) -> Result<Address, JsValue>;
+    // _QTS_Call
+    #[wasm_bindgen(method, catch, js_name = "na")]
+    fn call(
+        this: &Exports,
+        context: Address,
+        function: Address,
+        receiver: Address,
+        count: u32,
+        arguments: Address,
+    ) -> Result<Address, JsValue>;
+    // _QTS_ResolveException
+    #[wasm_bindgen(method, catch, js_name = "oa")]
+    fn resolve_exception(
+        this: &Exports,
+        context: Address,
+        value: Address,
+    ) -> Result<Address, JsValue>;
+    // _QTS_NewFloat64
+    #[wasm_bindgen(method, catch, js_name = "Z")]
+    fn new_number(this: &Exports, context: Address, number: f64) -> Result<Address, JsValue>;
+    // _QTS_NewString
+    #[wasm_bindgen(method, catch, js_name = "$")]
+    fn new_string(this: &Exports, context: Address, text: Address) -> Result<Address, JsValue>;
+    // _QTS_GetString
+    #[wasm_bindgen(method, catch, js_name = "aa")]
+    fn get_string(this: &Exports, context: Address, value: Address) -> Result<Address, JsValue>;
+    // _QTS_FreeCString
+    #[wasm_bindgen(method, catch, js_name = "T")]
+    fn free_string(this: &Exports, context: Address, text: Address) -> Result<(), JsValue>;
+    // _QTS_FreeValuePointer
+    #[wasm_bindgen(method, catch, js_name = "Q")]
+    fn free_value(this: &Exports, context: Address, value: Address) -> Result<(), JsValue>;
 }
 
 /// The reason why QuickJS could not be loaded.
@@ -93,9 +157,6 @@ impl Engine {
     }
 }
 
-/// An address in the instance's memory. QuickJS's values are passed by address too.
-type Address = u32;
-
 struct WasmInterpreter {
     instance: Instance,
     context: Address,
@@ -107,17 +168,17 @@ struct WasmInterpreter {
 impl WasmInterpreter {
     fn start(module: &WebAssembly::Module, harness: &str, meter: Rc<Meter>) -> Option<Self> {
         let instance = Instance::new(module, meter)?;
-        instance.call(names::INITIALISE, &[])?;
-        let runtime = instance.call(names::NEW_RUNTIME, &[])?;
-        instance.call(names::SET_STACK_SIZE, &[runtime, STACK_BYTES])?;
-        instance.call(names::ENABLE_INTERRUPTS, &[runtime])?;
-        let context = instance.call(names::NEW_CONTEXT, &[runtime, 0])?;
+        let exports = &instance.exports;
+        exports.initialise().ok()?;
+        let runtime = exports.new_runtime().ok()?;
+        exports.set_stack_size(runtime, STACK_BYTES).ok()?;
+        exports.enable_interrupts(runtime).ok()?;
+        let context = exports.new_context(runtime, 0).ok()?;
 
         let code = instance.write_text(harness)?;
         let file_name = instance.write_text("harness")?;
-        let length = harness.len() as u32;
-        let harness = instance.call(names::EVAL, &[context, code, length, file_name, 0, 0])?;
-        let arguments = instance.call(names::MALLOC, &[8])?;
+        let harness = exports.eval(context, code, harness.len() as u32, file_name).ok()?;
+        let arguments = exports.allocate(8).ok()?;
         Some(Self { instance, context, harness, arguments })
     }
 }
@@ -125,32 +186,33 @@ impl WasmInterpreter {
 impl Interpreter for WasmInterpreter {
     fn perform(&mut self, operation: u8, text: &str) -> Option<String> {
         let Self { ref instance, context, harness, arguments } = *self;
+        let exports = &instance.exports;
         let bytes = instance.write_text(text)?;
-        let text = instance.call(names::NEW_STRING, &[context, bytes])?;
-        instance.call(names::FREE, &[bytes])?;
-        let operation = instance.call(names::NEW_NUMBER, &[context, operation.into()])?;
+        let text = exports.new_string(context, bytes).ok()?;
+        exports.deallocate(bytes).ok()?;
+        let operation = exports.new_number(context, operation.into()).ok()?;
         instance.write(arguments, [operation, text].map(u32::to_le_bytes).as_flattened());
 
-        let result = instance.call(names::CALL, &[context, harness, harness, 2, arguments])?;
-        let exception = instance.call(names::RESOLVE_EXCEPTION, &[context, result])?;
+        let result = exports.call(context, harness, harness, 2, arguments).ok()?;
+        let exception = exports.resolve_exception(context, result).ok()?;
         let mut answer = None;
         if exception == 0 {
-            let bytes = instance.call(names::GET_STRING, &[context, result])?;
+            let bytes = exports.get_string(context, result).ok()?;
             answer = instance.read_text(bytes);
-            instance.call(names::FREE_STRING, &[context, bytes])?;
+            exports.free_string(context, bytes).ok()?;
         } else {
-            instance.call(names::FREE_VALUE, &[context, exception])?;
+            exports.free_value(context, exception).ok()?;
         }
 
         for value in [operation, text, result] {
-            instance.call(names::FREE_VALUE, &[context, value])?;
+            exports.free_value(context, value).ok()?;
         }
         answer
     }
 }
 
 struct Instance {
-    exports: Object,
+    exports: Exports,
     /// The whole memory. It never grows, so this view stays valid.
     memory: Uint8Array,
     /// The imported functions, which must live as long as the instance.
@@ -176,18 +238,10 @@ impl Instance {
 
         let imports = object_of(&[(names::IMPORT_MODULE, functions.as_ref())])?;
         Some(Self {
-            exports: WebAssembly::Instance::new(module, &imports).ok()?.exports(),
+            exports: WebAssembly::Instance::new(module, &imports).ok()?.exports().unchecked_into(),
             memory: Uint8Array::new(&memory.buffer()),
             _imports: [should_interrupt, return_zero],
         })
-    }
-
-    /// Calls the export `name`, and returns its result, 0 if it has none, or `None` after a trap.
-    fn call(&self, name: &str, arguments: &[u32]) -> Option<u32> {
-        let function: Function = Reflect::get(&self.exports, &name.into()).ok()?.unchecked_into();
-        let arguments: Array = arguments.iter().copied().map(JsValue::from).collect();
-        let result = function.apply(&JsValue::UNDEFINED, &arguments).ok()?;
-        Some(result.as_f64().unwrap_or_default() as u32)
     }
 
     fn write(&self, address: Address, bytes: &[u8]) {
@@ -197,7 +251,7 @@ impl Instance {
     /// Allocates a C string with `text`.
     fn write_text(&self, text: &str) -> Option<Address> {
         let length = text.len() as u32;
-        let address = self.call(names::MALLOC, &[length + 1]).filter(|address| *address != 0)?;
+        let address = self.exports.allocate(length + 1).ok().filter(|address| *address != 0)?;
         self.write(address, text.as_bytes());
         self.memory.set_index(address + length, 0);
         Some(address)
@@ -208,9 +262,8 @@ impl Instance {
         if address == 0 {
             return None;
         }
-        // `indexOf` of an array works on a typed array too, for which `js_sys` does not declare it.
-        let end = self.memory.unchecked_ref::<Array>().index_of(&0.into(), address as i32);
-        String::from_utf8(self.memory.subarray(address, end as u32).to_vec()).ok()
+        let end = self.memory.unchecked_ref::<Bytes>().index_of(0, address);
+        String::from_utf8(self.memory.subarray(address, end).to_vec()).ok()
     }
 }
 

@@ -1,17 +1,18 @@
 //! The component of "Write your own Raft", with the state of its tests and runs. The code runs only
-//! in the background worker.
+//! in background workers.
 //!
 //! | module | what it is |
 //! | --- | --- |
 //! | `draft` | the code and its results, in the browser's storage |
-//! | `connection` | the worker, and its watchdog |
+//! | `workers`, `searches` | the workers with their watchdogs, and the tests that they share |
 //! | `playback` | the run that is shown, and the position in it |
 //! | `opening`, `update` | what an address opens; what each button and each answer changes |
 //! | `header`, `verdict`, `editor`, `side`, `picture`, `transport` | the parts of the page |
 //! | `task`, `divider` | the markup of the task; the handle that sets the width of the code |
 
 mod draft;
-mod connection;
+mod workers;
+mod searches;
 mod playback;
 mod opening;
 mod update;
@@ -34,12 +35,12 @@ use crate::state::storage::Storage;
 use crate::state::{Command, Scene};
 use crate::widgets::animation_frame::AnimationFrame;
 use crate::widgets::stylesheet::Stylesheet;
-use connection::Connection;
 use draft::Code;
 use gloo_events::{EventListener, EventListenerOptions};
 use playback::Playback;
+use searches::{LateDefeat, Search};
 use std::rc::Rc;
-use switchyard_own_raft::{FreeAction, Schedule, Stage};
+use switchyard_own_raft::{FreeAction, Remark, Schedule, Stage};
 use switchyard_text::Text as Bilingual;
 use switchyard_view::actions::Verb;
 use switchyard_view::own_raft::RaftAddress;
@@ -49,6 +50,7 @@ use switchyard_view::text::{Lang, Text};
 use switchyard_view::worker::raft::RaftAnswer;
 use wasm_bindgen::JsCast;
 use web_sys::{Event, File, KeyboardEvent};
+use workers::Workers;
 use yew::html::Scope;
 use yew::{Callback, Component, Context, DragEvent, Html, MouseEvent, Properties, html};
 
@@ -82,6 +84,8 @@ enum Action {
     OpenDraft,
     Test,
     Cancel,
+    /// Shows a failure that a test has found in the background.
+    ShowLateDefeat,
     RunFreely,
     ShowTab(Tab),
     ShowHint,
@@ -112,7 +116,8 @@ enum Msg {
     Read(Option<String>),
     /// A file of `static/own-raft` was fetched, or could not be.
     Fetched(String, Result<String, String>),
-    Answer(RaftAnswer),
+    /// The worker with this id has answered.
+    Answer((u32, RaftAnswer)),
     /// An animation frame, at this time in milliseconds.
     Tick(f64),
     /// The window has another size.
@@ -130,14 +135,24 @@ enum Tab {
 /// The state of the last test or run.
 enum Status {
     Idle,
-    /// A test has finished this number of walks.
-    Testing(u32),
+    /// The watched test has no verdict yet.
+    Testing,
+    /// The first walks of the watched test have passed.
+    Provisional,
     Cancelled,
-    /// A test has passed with this number of events.
-    Passed(u64),
-    /// There is no verdict: a headline, the reason, and the line of code that it is about.
-    Problem(Text, Bilingual, Option<u32>),
+    /// A test has passed with this number of events, and these remarks.
+    Passed(u64, Vec<Remark>),
+    Problem(Problem),
     Shown(Box<Playback>),
+}
+
+/// The reason why there is no verdict.
+#[derive(Clone)]
+struct Problem {
+    headline: Text,
+    reason: Bilingual,
+    /// The line of code that it is about.
+    line: Option<u32>,
 }
 
 /// The texts of a "find the bug" exercise.
@@ -164,7 +179,14 @@ struct Workspace {
     /// The text of the task, or the reason why it is missing. It is `None` while it loads.
     task: Option<Result<String, String>>,
 
-    connection: Connection,
+    workers: Workers,
+    /// The tests that are under way, at most one for each stage, and the newest last.
+    searches: Vec<Search>,
+    /// The number of tests so far, which is the id of the last one.
+    search_count: u32,
+    late_defeats: Vec<LateDefeat>,
+    /// Whether the failure that is shown has overturned a provisional pass.
+    is_failure_late: bool,
     status: Status,
     /// The source that `status` is about.
     status_source: Option<Rc<str>>,
@@ -210,7 +232,11 @@ impl Component for Workspace {
             link_source: None,
             exercise: None,
             task: None,
-            connection: Connection::new(link.callback(Msg::Answer)),
+            workers: Workers::new(link.callback(Msg::Answer)),
+            searches: Vec::new(),
+            search_count: 0,
+            late_defeats: Vec::new(),
+            is_failure_late: false,
             status: Status::Idle,
             status_source: None,
             last_failure: None,
@@ -239,6 +265,7 @@ impl Component for Workspace {
         self.storage = Rc::clone(storage);
         if *student != self.student {
             self.student.clone_from(student);
+            self.forget_searches();
             self.open(state.address.clone());
         } else if let Some(draft) = &mut self.draft {
             draft.reread(student, storage);
@@ -259,6 +286,7 @@ impl Component for Workspace {
     fn update(&mut self, _: &Context<Self>, msg: Msg) -> bool {
         let has_changed = self.on_message(msg);
         self.continue_playback();
+        self.hand_out_batches();
         has_changed
     }
 

@@ -1,18 +1,20 @@
 //! Jobs about a student's own Raft node, and their answers.
 //!
-//! The page sends one job at a time. Any number of [`RaftAnswer::Progress`] come before its result.
+//! A worker does its jobs in order. Any number of [`RaftAnswer::Progress`] come before each result.
 
 use serde::{Deserialize, Serialize};
-use switchyard_own_raft::{Failure, FreePlan, Run, Schedule, Stage};
+use switchyard_own_raft::{Batch, BatchResult, Failure, FreePlan, Run, Schedule};
 use switchyard_text::Text;
 
 /// A job for the worker. The strings are JavaScript sources.
 #[derive(Serialize, Deserialize)]
 pub enum RaftJob {
-    /// Loads the JavaScript engine, and answers only if that fails.
+    /// Loads the JavaScript engine.
     Prepare,
-    /// Tests a stage, beginning with the schedule of an earlier failure if there is one.
-    Test(String, Stage, Option<Schedule>),
+    /// Tests a batch, beginning with the schedule of an earlier failure if there is one.
+    Test(String, Batch, Option<Schedule>),
+    /// Searches for a run in which the code of this failure violates a safety property.
+    FindConsequence(String, Box<Failure>),
     /// Runs the nodes by a clock.
     Run(String, FreePlan),
 }
@@ -20,12 +22,12 @@ pub enum RaftJob {
 /// A message from the worker about its job.
 #[derive(Serialize, Deserialize)]
 pub enum RaftAnswer {
-    /// The student's code is running, and has finished this number of walks.
-    Progress(u32),
-    /// The test has passed with this number of events.
-    Passed(u64),
-    /// The test has failed. [`Self::Consequence`] follows.
-    Failed(Box<Failure>),
+    /// The student's code is running.
+    Progress,
+    /// The JavaScript engine is loaded.
+    Prepared,
+    /// The batch is tested. The watchdog's verdict and a refusal have answers of their own.
+    Tested(BatchResult<Box<Failure>>),
     /// The run in which the failing code violates a safety property, if one was found.
     Consequence(Option<Box<Failure>>),
     /// The run has reached the end of its plan.

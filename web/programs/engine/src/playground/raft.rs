@@ -5,18 +5,16 @@ use crate::quickjs::{Engine, LoadError};
 use std::cell::{Cell, RefCell};
 use switchyard::lab::external::Checker;
 use switchyard_own_raft::{
-    CodeError, FreePlan, FreeRun, Program, Schedule, Stage, Trace, Verdict, WALKS_PER_TEST,
+    Batch, BatchResult, CodeError, FreePlan, FreeRun, Program, RuleKind, Schedule, Trace, Verdict,
 };
 use switchyard_view::worker::WorkerMessage;
 use switchyard_view::worker::raft::{RaftAnswer, RaftJob};
 
 thread_local! {
     static ENGINE: RefCell<Option<Engine>> = const { RefCell::new(None) };
-    /// The source and the checker of the last free run. The checker remembers the program's
-    /// answers, so that a longer run calls it only for the new events.
-    static LAST_RUN: RefCell<Option<(String, Checker)>> = const { RefCell::new(None) };
-    /// The number of walks that the current job has finished.
-    static WALKS: Cell<u32> = const { Cell::new(0) };
+    /// The source and the checker of the last job. The checker remembers the program's answers, so
+    /// that a longer free run calls it only for the new events.
+    static LAST_CHECKER: RefCell<Option<(String, Checker)>> = const { RefCell::new(None) };
     /// The time of the last report of progress, in milliseconds.
     static LAST_REPORT_MS: Cell<f64> = const { Cell::new(0.0) };
 }
@@ -28,12 +26,18 @@ pub async fn serve(job: RaftJob) {
         Err(LoadError::NotInstalled) => return post(&RaftAnswer::NotInstalled),
         Err(LoadError::Failed(message)) => return post(&RaftAnswer::Error(message)),
     };
-    let outcome = match job {
-        RaftJob::Prepare => return,
-        RaftJob::Test(source, stage, schedule) => test(&engine, &source, stage, schedule.as_ref()),
-        RaftJob::Run(source, plan) => run(&engine, source, &plan),
+    let answer = match job {
+        RaftJob::Prepare => RaftAnswer::Prepared,
+        RaftJob::Test(source, batch, schedule) => {
+            with_checker(&engine, source, |checker| test(checker, &batch, schedule.as_ref()))
+        }
+        RaftJob::FindConsequence(source, failure) => with_checker(&engine, source, |checker| {
+            let consequence = checker.find_consequence(&failure, &mut report_walk);
+            RaftAnswer::Consequence(consequence.map(Box::new))
+        }),
+        RaftJob::Run(source, plan) => with_checker(&engine, source, |checker| run(checker, &plan)),
     };
-    post(&outcome.unwrap_or_else(|error| RaftAnswer::Refused(error.describe(), error.line)));
+    post(&answer);
 }
 
 async fn engine() -> Result<Engine, LoadError> {
@@ -49,57 +53,64 @@ fn post(answer: &RaftAnswer) {
     reply(serde_json::to_string(answer).map(WorkerMessage::Written).map_err(|it| it.to_string()));
 }
 
-fn test(
+/// Does a job with the checker of `source`, unless that cannot be loaded.
+fn with_checker(
     engine: &Engine,
-    source: &str,
-    stage: Stage,
-    schedule: Option<&Schedule>,
-) -> Result<RaftAnswer, CodeError> {
-    LAST_RUN.set(None);
-    start_job();
-    let checker = load(engine, source)?;
-    let mut progress = |walks| {
-        WALKS.set(walks);
-        report_progress();
-        true
+    source: String,
+    job: impl FnOnce(&Checker) -> RaftAnswer,
+) -> RaftAnswer {
+    // The first progress starts the page's watchdog.
+    post(&RaftAnswer::Progress);
+    let checker = match LAST_CHECKER.take().filter(|(last_source, _)| *last_source == source) {
+        Some((_, checker)) => checker,
+        None => match engine.program(&source) {
+            Ok(program) => Checker::new(Box::new(ReportingProgram(program))),
+            Err(error) => return RaftAnswer::Refused(error.describe(), error.line),
+        },
     };
 
-    // An edit may only evade the old schedule, so a search follows if that no longer fails.
-    let verdict = match schedule.and_then(|schedule| checker.replay(stage, schedule)) {
-        Some(failure) => Verdict::Failed(Box::new(failure)),
-        None => checker.test(stage, WALKS_PER_TEST, &mut progress),
-    };
-    Ok(match verdict {
-        Verdict::Passed { events, .. } => RaftAnswer::Passed(events),
-        Verdict::Unknown(error) => RaftAnswer::Unknown(error.line),
-        Verdict::Cancelled => RaftAnswer::Unknown(None),
-        Verdict::Failed(failure) => {
-            post(&RaftAnswer::Failed(failure.clone()));
-            let consequence = checker.find_consequence(&failure, &mut progress);
-            RaftAnswer::Consequence(consequence.map(Box::new))
+    // After some failures, a program refuses every further call.
+    let answer = job(&checker);
+    if matches!(answer, RaftAnswer::Tested(BatchResult::Finished { .. }) | RaftAnswer::Running(_)) {
+        LAST_CHECKER.set(Some((source, checker)));
+    }
+    answer
+}
+
+fn test(checker: &Checker, batch: &Batch, schedule: Option<&Schedule>) -> RaftAnswer {
+    // An edit may only evade the old schedule, so a search follows if that no longer fails. A rule
+    // of speed must wait for the search in any case.
+    if let Some(failure) = schedule.and_then(|schedule| checker.replay(batch.stage, schedule))
+        && failure.rule.kind() != RuleKind::Speed
+    {
+        return RaftAnswer::Tested(BatchResult::Failed(Box::new(failure)));
+    }
+
+    RaftAnswer::Tested(match checker.test_batch(batch, &mut report_walk) {
+        BatchResult::Failed(Verdict::Failed(failure)) => BatchResult::Failed(failure),
+        BatchResult::Finished { events, remarks, slow: None } => {
+            BatchResult::Finished { events, remarks, slow: None }
         }
+        BatchResult::Finished { events, remarks, slow: Some(Verdict::Failed(failure)) } => {
+            BatchResult::Finished { events, remarks, slow: Some(failure) }
+        }
+        BatchResult::Failed(Verdict::Unknown(error)) => return RaftAnswer::Unknown(error.line),
+        _ => return RaftAnswer::Unknown(None),
     })
 }
 
-fn run(engine: &Engine, source: String, plan: &FreePlan) -> Result<RaftAnswer, CodeError> {
-    start_job();
-    let checker = match LAST_RUN.take().filter(|(last_source, _)| *last_source == source) {
-        Some((_, checker)) => checker,
-        None => load(engine, &source)?,
-    };
-    let answer = match checker.run_freely(plan) {
+fn run(checker: &Checker, plan: &FreePlan) -> RaftAnswer {
+    match checker.run_freely(plan) {
         FreeRun::Running(run) => RaftAnswer::Running(run),
         FreeRun::Full(run) => RaftAnswer::Full(run),
         FreeRun::Failed(failure) => RaftAnswer::Broken(failure),
-    };
-    LAST_RUN.set(Some((source, checker)));
-    Ok(answer)
+    }
 }
 
-/// Posts the first progress, which starts the page's watchdog.
-fn start_job() {
-    WALKS.set(0);
-    post(&RaftAnswer::Progress(0));
+/// Reports the progress of a search, and lets it go on.
+fn report_walk(_: u32) -> bool {
+    report_progress();
+    true
 }
 
 /// Posts the progress, unless that was done a moment ago.
@@ -107,12 +118,8 @@ fn report_progress() {
     let now_ms = js_sys::Date::now();
     if (now_ms - LAST_REPORT_MS.get()).abs() > PROGRESS_INTERVAL_MS {
         LAST_REPORT_MS.set(now_ms);
-        post(&RaftAnswer::Progress(WALKS.get()));
+        post(&RaftAnswer::Progress);
     }
-}
-
-fn load(engine: &Engine, source: &str) -> Result<Checker, CodeError> {
-    Ok(Checker::new(Box::new(ReportingProgram(engine.program(source)?))))
 }
 
 /// A program that posts the progress between its calls. The page's watchdog thus fires only if a

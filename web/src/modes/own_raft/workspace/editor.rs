@@ -7,10 +7,14 @@ use crate::shell::files::take_picked_files;
 use crate::widgets::code::{CodeField, LineMark, Subject};
 use crate::widgets::icons::icon;
 use std::rc::Rc;
+use switchyard_own_raft::{Clue, Failure};
 use switchyard_text::truncate_with_ellipsis;
 use switchyard_view::own_raft::{RaftAddress, field_rows};
 use switchyard_view::text::Text;
 use yew::{Event, Html, html};
+
+/// The maximum number of clues or lines that are listed. A link may have any number.
+const EVIDENCE_ROWS_MAX: usize = 40;
 
 impl Workspace {
     pub(super) fn editor(&self) -> Html {
@@ -121,7 +125,7 @@ impl Workspace {
 
     fn line_mark(&self) -> Option<LineMark> {
         let (line, note, callers) = match &self.status {
-            Status::Problem(_, reason, line) => ((*line)?, reason, Vec::new()),
+            Status::Problem(problem) => (problem.line?, &problem.reason, Vec::new()),
             Status::Shown(playback) => {
                 let line = playback.failure()?.line.as_ref()?;
                 (line.number, &line.note, line.callers.clone())
@@ -169,7 +173,43 @@ impl Workspace {
                 <h3 id="raft-step-title">{ title }</h3>
                 { self.text_button("all-fields", "link", self.translate(toggle), Some(Action::ToggleAllFields)) }
                 <dl translate="no">{ for rows }</dl>
+                { failure.map(|failure| self.evidence(failure)).unwrap_or_default() }
             </section>
         })
+    }
+
+    /// Renders the clues of `failure`, and the values that each line of its last step read.
+    fn evidence(&self, failure: &Failure) -> Html {
+        let mut clues = Vec::new();
+        for clue in failure.clues.iter().take(EVIDENCE_ROWS_MAX) {
+            clues.push(html! { <li>{ self.describe_clue(clue) }</li> });
+        }
+
+        let mut rows = Vec::new();
+        let statements = failure.statements.iter().filter(|statement| !statement.values.is_empty());
+        for statement in statements.take(EVIDENCE_ROWS_MAX) {
+            let label = self.numbered(Text::OwnRaftLine, statement.line as usize);
+            let values = truncate_with_ellipsis(&statement.values.join(", "), SENTENCE_CHARS_MAX);
+            rows.push(html! { <div><dt>{ label }</dt><dd translate="no">{ values }</dd></div> });
+        }
+
+        html! {
+            <>
+                if !clues.is_empty() {
+                    <h4>{ self.translate(Text::OwnRaftClues) }</h4><ul data-testid="raft-clues">{ for clues }</ul>
+                }
+                if !rows.is_empty() {
+                    <h4>{ self.translate(Text::OwnRaftReads) }</h4><dl>{ for rows }</dl>
+                }
+            </>
+        }
+    }
+
+    /// Returns the note of `clue`, after its line if it has one.
+    pub(super) fn describe_clue(&self, clue: &Clue) -> String {
+        let note = truncate_with_ellipsis(clue.note.get(self.lang), SENTENCE_CHARS_MAX);
+        let Some(line) = clue.line else { return note };
+        let label = self.numbered(Text::OwnRaftLine, line as usize);
+        self.lang.translate_with(Text::LabelAndValue, &[&label, &note])
     }
 }

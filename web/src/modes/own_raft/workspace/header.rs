@@ -2,7 +2,7 @@
 
 use super::draft::StageResult;
 use super::{Action, Button, Workspace};
-use switchyard_own_raft::Stage;
+use switchyard_own_raft::{SearchState, Stage};
 use switchyard_view::own_raft::{EXERCISE_COUNT, RaftAddress};
 use switchyard_view::text::Text;
 use yew::{Html, html};
@@ -44,7 +44,14 @@ impl Workspace {
     }
 
     fn stage_button(&self, stage: Stage) -> Html {
+        let is_provisional = self.searches.iter().any(|search| {
+            let is_unbroken = matches!(search.walks.state(), SearchState::Provisional(None));
+            search.stage == stage && is_unbroken && Some(&search.source) == self.source()
+        });
         let (class, status) = match self.stage_result(stage) {
+            StageResult::Untested | StageResult::PassedEarlier if is_provisional => {
+                ("raft-choice earlier provisional", Text::OwnRaftPassedSoFar)
+            }
             StageResult::Untested => ("raft-choice untested", Text::OwnRaftUntested),
             StageResult::Passed => ("raft-choice passed", Text::OwnRaftPassed),
             StageResult::Failed => ("raft-choice broken", Text::OwnRaftFailed),
@@ -64,7 +71,7 @@ impl Workspace {
         match &self.draft {
             Some(draft) => draft.result(stage),
             None if stage != self.stage => StageResult::Untested,
-            None if matches!(self.status, super::Status::Passed(_)) => StageResult::Passed,
+            None if matches!(self.status, super::Status::Passed(..)) => StageResult::Passed,
             None if self.playback().is_some_and(|it| it.failure().is_some()) => StageResult::Failed,
             None => StageResult::Untested,
         }

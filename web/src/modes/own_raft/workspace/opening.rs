@@ -2,7 +2,7 @@
 
 use super::draft::Code;
 use super::playback::Playback;
-use super::{Exercise, Msg, Status, Tab, Workspace};
+use super::{Exercise, Msg, Problem, Tab, Workspace};
 use crate::state::Command;
 use crate::state::draft::DraftEdit;
 use crate::{browser, page_url};
@@ -23,6 +23,9 @@ const EXERCISE_INDEX: &str = "bugs/index.json";
 impl Workspace {
     /// Shows the code at `address`, and runs none of it.
     pub(super) fn open(&mut self, address: RaftAddress) {
+        if !matches!((&self.address, &address), (RaftAddress::Draft(_), RaftAddress::Draft(_))) {
+            self.forget_searches();
+        }
         self.clear_status();
         self.last_failure = None;
         self.link_source = None;
@@ -45,7 +48,7 @@ impl Workspace {
             RaftAddress::Link(fragment) => self.open_link(fragment),
         }
         if !matches!(address, RaftAddress::Link(_)) {
-            self.connection.prepare();
+            self.workers.prepare();
         }
         self.address = address;
     }
@@ -127,8 +130,8 @@ impl Workspace {
 
     fn open_link(&mut self, fragment: &str) {
         let Some(shared) = SharedRaft::decode(fragment) else {
-            self.status = Status::Problem(Text::OwnRaftBadLink, Bilingual::default(), None);
-            return;
+            let (headline, reason) = (Text::OwnRaftBadLink, Bilingual::default());
+            return self.show_problem(Problem { headline, reason, line: None });
         };
         self.stage = shared.stage;
         self.link_source = shared.source.map(|source| Rc::from(editable(&source)));

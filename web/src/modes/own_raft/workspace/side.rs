@@ -6,7 +6,7 @@ use super::verdict::cited_rule;
 use super::{Action, Button, Tab, Workspace, task};
 use crate::modes::own_raft::StoreResult;
 use crate::state::Command;
-use switchyard_own_raft::{Rule, Stage};
+use switchyard_own_raft::{Rule, RuleKind, Stage};
 use switchyard_view::text::Text;
 use yew::{Html, html};
 
@@ -75,10 +75,19 @@ impl Workspace {
         let mut text = self.translate(Text::OwnRaftRulesIntro).to_owned();
         for stage in Stage::ALL.into_iter().rev().filter(|it| *it <= self.stage) {
             text += &format!("\n\n## {} {}\n", stage.number(), stage.title(self.lang));
-            for rule in Rule::ALL.iter().filter(|rule| rule.stage() == stage) {
-                text += &format!("\n- {}", cited_rule(*rule, self.lang));
+            let rules = Rule::ALL.iter().filter(|rule| rule.stage() == stage);
+            let (slow, required): (Vec<_>, _) =
+                rules.partition(|rule| rule.kind() == RuleKind::Speed);
+            text += &self.list_rules(&required);
+            if !slow.is_empty() {
+                text += &format!("\n\n{}\n", self.translate(Text::OwnRaftSpeedRules));
+                text += &self.list_rules(&slow);
             }
         }
         text
+    }
+
+    fn list_rules(&self, rules: &[&Rule]) -> String {
+        rules.iter().map(|rule| format!("\n- {}", cited_rule(**rule, self.lang))).collect()
     }
 }

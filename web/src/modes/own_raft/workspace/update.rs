@@ -1,13 +1,13 @@
-//! Applies the student's requests and the worker's answers.
+//! Applies the student's requests and the workers' answers.
 
 use super::playback::{Playback, Recording};
-use super::{Action, Msg, Status, Tab, Workspace};
+use super::workers::Task;
+use super::{Action, Msg, Problem, Status, Tab, Workspace};
 use crate::browser;
-use crate::shell::host_messages;
 use crate::state::Command;
 use crate::state::draft::DraftEdit;
 use std::rc::Rc;
-use switchyard_own_raft::{Failure, Stage};
+use switchyard_own_raft::{Failure, Rule, Stage};
 use switchyard_text::Text as Bilingual;
 use switchyard_view::actions::Verb;
 use switchyard_view::own_raft::{FreePlay, RaftAddress};
@@ -35,8 +35,12 @@ impl Workspace {
             Msg::Read(Some(text)) => self.replace_code(DraftEdit::Replace(text.into())),
             Msg::Read(None) => self.show_toast(Text::OwnRaftBadFile),
             Msg::Fetched(path, content) => self.on_fetched(&path, content),
-            Msg::Answer(answer) if self.connection.receive(&answer) => self.on_answer(answer),
-            Msg::Answer(_) => return false,
+            Msg::Answer((worker, answer)) => match self.workers.receive(worker, &answer) {
+                Some(Task::Batch(id, batch)) => self.on_batch(id, &batch, answer),
+                Some(Task::Shown) => self.on_answer(answer),
+                None if matches!(answer, RaftAnswer::NotInstalled) => self.on_answer(answer),
+                None => return false,
+            },
             Msg::Resized => self.is_wide = browser::has_two_columns(),
             Msg::Tick(ms) => {
                 let Status::Shown(playback) = &mut self.status else { return false };
@@ -55,13 +59,17 @@ impl Workspace {
         if let Some(plan) = playback.free.as_mut().and_then(FreePlay::next_request)
             && let Some(source) = &self.status_source
         {
-            self.connection.start(RaftJob::Run(source.to_string(), plan));
+            self.workers.cancel(|task| *task == Task::Shown);
+            self.workers.start(Task::Shown, RaftJob::Run(source.to_string(), plan));
         }
     }
 
-    /// Ends any test or run, and forgets its result.
+    /// Ends the run or the test that is shown, and forgets its result. A test that has a provisional
+    /// verdict goes on in the background.
     pub(super) fn clear_status(&mut self) {
-        self.connection.cancel();
+        self.workers.cancel(|task| *task == Task::Shown);
+        self.stop_watching();
+        self.is_failure_late = false;
         self.status = Status::Idle;
         self.status_source = None;
         self.selected_node = 0;
@@ -72,12 +80,21 @@ impl Workspace {
         if failure.line.is_some() || self.is_wide {
             self.tab = Tab::Code;
         }
+        // An error changes few fields, and those that it has read matter more.
+        self.shows_all_fields |= failure.rule == Rule::ValidCode;
         self.selected_node = failure.node.unwrap_or(0);
         self.status = Status::Shown(Box::new(Playback::of_failure(failure)));
     }
 
     pub(super) fn show_error(&mut self, message: String) {
-        self.status = Status::Problem(Text::OwnRaftError, Bilingual::untranslated(message), None);
+        self.show_problem(Problem::of_answer(RaftAnswer::Error(message)));
+    }
+
+    pub(super) fn show_problem(&mut self, problem: Problem) {
+        if problem.line.is_some() {
+            self.tab = Tab::Code;
+        }
+        self.status = Status::Problem(problem);
     }
 
     pub(super) fn show_toast(&self, text: Text) {
@@ -90,6 +107,7 @@ impl Workspace {
             action,
             Action::NextStage(_)
                 | Action::Cancel
+                | Action::ShowLateDefeat
                 | Action::AdoptLink
                 | Action::OpenDraft
                 | Action::OpenExercise(_)
@@ -109,8 +127,9 @@ impl Workspace {
             Action::Cancel => {
                 self.clear_status();
                 self.status = Status::Cancelled;
-                self.connection.prepare();
+                self.workers.prepare();
             }
+            Action::ShowLateDefeat => self.show_late_defeat(),
             Action::RunFreely => self.run_freely(),
             Action::SetNodeCount(count) => {
                 self.node_count = count;
@@ -180,7 +199,7 @@ impl Workspace {
         }
     }
 
-    fn choose_stage(&mut self, stage: Stage) {
+    pub(super) fn choose_stage(&mut self, stage: Stage) {
         if stage == self.stage {
             return;
         }
@@ -211,12 +230,9 @@ impl Workspace {
     }
 
     fn test(&mut self) {
-        let Some(source) = self.begin_job() else { return };
-        // Unchanged code gets the search itself, and so the result that the command line gives.
-        let last_failure = self.last_failure.as_ref().filter(|(failed, _)| *failed != source);
-        let schedule = last_failure.map(|(_, schedule)| schedule.clone());
-        self.status = Status::Testing(0);
-        self.connection.start(RaftJob::Test(source.to_string(), self.stage, schedule));
+        if let Some(source) = self.begin_job() {
+            self.start_search(source);
+        }
     }
 
     fn run_freely(&mut self) {
@@ -230,6 +246,7 @@ impl Workspace {
         }
     }
 
+    /// Applies an answer about the run that is shown.
     fn on_answer(&mut self, answer: RaftAnswer) {
         // The search for a consequence only adds to a failure, so its own trouble is not reported.
         if let Status::Shown(playback) = &mut self.status
@@ -242,41 +259,11 @@ impl Workspace {
         }
 
         match answer {
-            RaftAnswer::Progress(walks) => {
-                if let Status::Testing(finished) = &mut self.status {
-                    *finished = walks;
-                }
-            }
-            RaftAnswer::Passed(events) => {
-                self.record(true);
-                self.last_failure = None;
-                self.status = Status::Passed(events);
-            }
-            RaftAnswer::Failed(failure) => {
-                self.record(false);
-                self.last_failure = self.status_source.clone().zip(Some(failure.schedule.clone()));
-                self.show_failure(failure);
-            }
             RaftAnswer::Consequence(_) => {}
             RaftAnswer::Running(run) => self.extend_free_run(Recording::Sound(run), false),
             RaftAnswer::Full(run) => self.extend_free_run(Recording::Sound(run), true),
             RaftAnswer::Broken(failure) => self.extend_free_run(Recording::Failed(failure), true),
-            RaftAnswer::Refused(reason, line) => {
-                if matches!(self.status, Status::Testing(_)) {
-                    self.record(false);
-                }
-                self.tab = Tab::Code;
-                self.status = Status::Problem(Text::OwnRaftCannotRun, reason, line);
-            }
-            RaftAnswer::Unknown(line) => {
-                self.status =
-                    Status::Problem(Text::OwnRaftUnknown, bilingual(Text::OwnRaftTooSlow), line);
-            }
-            RaftAnswer::NotInstalled => {
-                self.status =
-                    Status::Problem(Text::OwnRaftNoEngine, bilingual(Text::OwnRaftNoQuickJs), None);
-            }
-            RaftAnswer::Error(message) => self.show_error(message),
+            other => self.show_problem(Problem::of_answer(other)),
         }
     }
 
@@ -287,21 +274,25 @@ impl Workspace {
             playback.recording = recording;
         }
     }
+}
 
-    /// Records the result of the test, and reports a pass to the page that embeds this one.
-    fn record(&mut self, has_passed: bool) {
-        let Some(source) = &self.status_source else { return };
-        if let Some(draft) = &self.draft {
-            self.emit.emit(Command::to_mode(draft.record(self.stage, source, has_passed)));
-        }
-        if has_passed && self.is_embedded {
-            host_messages::post(&[
-                ("event", "solved".into()),
-                ("code", "".into()),
-                ("script", (&**source).into()),
-                ("stage", self.stage.name().into()),
-            ]);
-        }
+impl Problem {
+    /// Describes an `answer` that is neither a verdict nor a run.
+    pub(super) fn of_answer(answer: RaftAnswer) -> Self {
+        let (headline, reason, line) = match answer {
+            RaftAnswer::Refused(reason, line) => (Text::OwnRaftCannotRun, reason, line),
+            RaftAnswer::Unknown(line) => {
+                (Text::OwnRaftUnknown, bilingual(Text::OwnRaftTooSlow), line)
+            }
+            RaftAnswer::NotInstalled => {
+                (Text::OwnRaftNoEngine, bilingual(Text::OwnRaftNoQuickJs), None)
+            }
+            RaftAnswer::Error(message) => {
+                (Text::OwnRaftError, Bilingual::untranslated(message), None)
+            }
+            _ => (Text::OwnRaftError, Bilingual::default(), None),
+        };
+        Self { headline, reason, line }
     }
 }
 

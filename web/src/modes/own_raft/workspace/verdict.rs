@@ -3,7 +3,7 @@
 use super::playback::Playback;
 use super::{Action, Status, Workspace};
 use crate::page_url;
-use switchyard_own_raft::{Failure, Rule, Stage, WALKS_PER_TEST};
+use switchyard_own_raft::{Failure, Remark, Rule, Stage, WALKS_PER_TEST};
 use switchyard_text::truncate_with_ellipsis;
 use switchyard_view::own_raft::{EXERCISE_COUNT, RaftAddress};
 use switchyard_view::text::{Lang, Text};
@@ -27,11 +27,12 @@ impl Workspace {
     pub(super) fn verdict(&self) -> Html {
         let mut verdict = match &self.status {
             Status::Idle => self.introduction(),
-            Status::Testing(walks) => self.progress(*walks),
+            Status::Testing => self.progress(),
+            Status::Provisional => self.provisional_pass(),
             Status::Cancelled => self.notice("cancelled", Text::OwnRaftCancelled, ""),
-            Status::Passed(events) => self.pass(*events),
-            Status::Problem(headline, reason, _) => {
-                self.notice("problem", *headline, reason.get(self.lang))
+            Status::Passed(events, remarks) => self.pass(*events, remarks),
+            Status::Problem(problem) => {
+                self.notice("problem", problem.headline, problem.reason.get(self.lang))
             }
             Status::Shown(playback) => match playback.failure() {
                 Some(failure) => self.failure(playback, failure),
@@ -53,11 +54,26 @@ impl Workspace {
         let [headline, detail] =
             [headline, detail].map(|it| truncate_with_ellipsis(&it, SENTENCE_CHARS_MAX));
         html! {
-            <div class="raft-verdict" data-testid="raft-verdict" data-kind={kind}>
-                <div role="status"><strong>{ headline }</strong><p>{ detail }</p><p class="soft">{ remark }</p></div>
-                { controls }
+            <div class="raft-verdicts">
+                <div role="alert">{ self.late_defeat_notice().unwrap_or_default() }</div>
+                <div class="raft-verdict" data-testid="raft-verdict" data-kind={kind}>
+                    <div role="status"><strong>{ headline }</strong><p>{ detail }</p><p class="soft">{ remark }</p></div>
+                    { controls }
+                </div>
             </div>
         }
+    }
+
+    /// Renders the news that a test has failed in the background.
+    fn late_defeat_notice(&self) -> Option<Html> {
+        let number = self.late_defeats.first()?.stage.number();
+        let label = self.translate(Text::OwnRaftShowConsequence);
+        Some(html! {
+            <div class="raft-notice bad" data-testid="raft-late">
+                <p>{ self.numbered(Text::OwnRaftLateBug, number) }</p>
+                { self.text_button("show-late", "link", label, Some(Action::ShowLateDefeat)) }
+            </div>
+        })
     }
 
     fn notice(&self, kind: &'static str, headline: Text, detail: &str) -> Verdict {
@@ -90,23 +106,36 @@ impl Workspace {
         html! { <a {href} target="_blank" rel="noopener">{ self.translate(Text::OwnRaftLesson) }</a> }
     }
 
-    fn progress(&self, walks: u32) -> Verdict {
-        let [walks, total] = [walks, WALKS_PER_TEST].map(|count| count.to_string());
-        let text = self.lang.translate_with(Text::OwnRaftProgress, &[&walks, &total]);
-        // The count stands outside the status, which a screen reader would read at every change.
-        let controls = html! {
-            <>
-                <label>{ text }<progress max={total} value={walks} /></label>
-                { self.verdict_button("cancel", self.translate(Text::Cancel), Action::Cancel) }
-            </>
-        };
+    fn progress(&self) -> Verdict {
+        let cancel = self.verdict_button("cancel", self.translate(Text::Cancel), Action::Cancel);
+        let controls = html! { <>{ self.progress_bar() }{ cancel }</> };
         let headline = self.numbered(Text::OwnRaftTesting, self.stage.number());
         Verdict { kind: "testing", headline, controls, ..Verdict::default() }
     }
 
-    fn pass(&self, events: u64) -> Verdict {
-        let counts = [WALKS_PER_TEST.to_string(), events.to_string()];
-        let evidence = self.lang.translate_with(Text::OwnRaftPassDetail, &[&counts[0], &counts[1]]);
+    fn provisional_pass(&self) -> Verdict {
+        // An exercise counts as solved only after the whole search.
+        let next = if self.exercise.is_none() { self.next_button() } else { Html::default() };
+        Verdict {
+            kind: "provisional",
+            headline: self.numbered(Text::OwnRaftStagePassedSoFar, self.stage.number()),
+            detail: self.translate(Text::OwnRaftSearchGoesOn).to_owned(),
+            remark: String::new(),
+            controls: html! { <>{ self.progress_bar() }{ next }</> },
+        }
+    }
+
+    /// Renders the count of walks. It stands outside the status, which a screen reader would read at
+    /// every change.
+    fn progress_bar(&self) -> Html {
+        let walks = self.watched_search().map_or(0, |search| search.walks.walks());
+        let [walks, total] = [walks, WALKS_PER_TEST].map(|count| count.to_string());
+        let text = self.lang.translate_with(Text::OwnRaftProgress, &[&walks, &total]);
+        html! { <label>{ text }<progress max={total} value={walks} /></label> }
+    }
+
+    /// Renders the button that leads on from a pass.
+    fn next_button(&self) -> Html {
         let number = self.stage.number();
         let (label, action) = match (&self.address, Stage::ALL.get(number)) {
             (RaftAddress::Exercise(_), _) if self.is_embedded => {
@@ -123,8 +152,14 @@ impl Workspace {
             }
             (_, None) => (self.translate(Text::OwnRaftRun).to_owned(), Action::RunFreely),
         };
+        self.verdict_button("next", &label, action)
+    }
 
-        let controls = self.verdict_button("next", &label, action);
+    fn pass(&self, events: u64, remarks: &[Remark]) -> Verdict {
+        let counts = [WALKS_PER_TEST.to_string(), events.to_string()];
+        let evidence = self.lang.translate_with(Text::OwnRaftPassDetail, &[&counts[0], &counts[1]]);
+        let remarks = remarks.iter().map(|remark| remark.describe().get(self.lang).to_owned());
+        let controls = self.next_button();
         match &self.exercise {
             Some(exercise) => Verdict {
                 remark: evidence,
@@ -133,29 +168,41 @@ impl Workspace {
             },
             None => Verdict {
                 kind: "passed",
-                headline: self.numbered(Text::OwnRaftStagePassed, number),
+                headline: self.numbered(Text::OwnRaftStagePassed, self.stage.number()),
                 detail: evidence,
-                remark: String::new(),
+                remark: self.lang.join_sentences(remarks.collect::<Vec<_>>()),
                 controls,
             },
         }
     }
 
     fn failure(&self, playback: &Playback, failure: &Failure) -> Verdict {
-        let mut verdict = Verdict {
-            kind: "failed",
-            headline: failure.headline.get(self.lang).to_owned(),
-            detail: cited_rule(failure.rule, self.lang),
-            ..Verdict::default()
+        // The rule that code must run says less about an error than its first clue does.
+        let detail = match (failure.rule.kind().explanation(self.lang), failure.clues.first()) {
+            (None, Some(clue)) => self.describe_clue(clue),
+            (None, None) => cited_rule(failure.rule, self.lang),
+            (Some(kind), _) => {
+                self.lang.join_sentences(vec![cited_rule(failure.rule, self.lang), kind.to_owned()])
+            }
         };
+        let remark = if self.is_failure_late {
+            self.numbered(Text::OwnRaftLateWalk, failure.walks as usize)
+        } else if self.watched_search().is_some() {
+            self.translate(Text::OwnRaftSafetySearch).to_owned()
+        } else {
+            String::new()
+        };
+        let headline = failure.headline.get(self.lang).to_owned();
+        let mut verdict =
+            Verdict { kind: "failed", headline, detail, remark, ..Verdict::default() };
 
         if let Some(other) = &playback.other {
             let mut label = Text::OwnRaftShowFirst;
             if !playback.is_switched {
                 let steps = other.run.steps.len().to_string();
                 let property = other.rule.property_name(self.lang).unwrap_or_default();
-                verdict.remark =
-                    self.lang.translate_with(Text::OwnRaftConsequence, &[&steps, property]);
+                let harm = self.lang.translate_with(Text::OwnRaftConsequence, &[&steps, property]);
+                verdict.remark = self.lang.join_sentences(vec![verdict.remark, harm]);
                 label = Text::OwnRaftShowConsequence;
             }
             verdict.controls =
