@@ -181,6 +181,15 @@ impl Notes {
                     "时长按作业的 CPUTime 除以处理器数计算"
                 ));
             }
+            if slurm.has_cpu_time && !slurm.has_allocated_cpus {
+                self.add(phrase!(
+                    "CPUTime counts the allocated processors, which the table does not give, so a \
+                     job that got more than it asked for, such as a whole node, is too long: export \
+                     Elapsed or AllocCPUS too",
+                    "CPUTime 按实际分配的处理器计算，而表中没有这个数；作业分到的处理器多于申请数时（如独占整个节点），\
+                     算出的时长会偏长：请同时导出 Elapsed 或 AllocCPUS"
+                ));
+            }
             if columns.has("priority") {
                 self.add(phrase!(
                     "in Slurm the largest priority goes first: priorities are their ranks here, 0 \

@@ -44,6 +44,8 @@ pub(super) struct SlurmTable {
     /// Whether the only column with a job's duration is `CPUTime`, which is summed over all
     /// processors.
     pub has_cpu_time: bool,
+    /// Whether the jobs' numbers of processors are those that were allocated, not requested.
+    pub has_allocated_cpus: bool,
     /// The ids of the jobs that have a row of their own.
     jobs: BTreeSet<String>,
 }
@@ -94,9 +96,20 @@ impl SlurmTable {
             }
             _ => has_cpu_time = is_cpu_time,
         }
-        if let Some(index) = find(&["alloccpus"]) {
+
+        // `CPUTime` counts the allocated processors, which may be more than were requested.
+        let allocated: &[&str] =
+            if has_cpu_time { &["alloccpus", "ncpus"] } else { &["alloccpus"] };
+        if let Some(index) = find(allocated) {
             columns.set_unless_mapped("cpu", Some((index, 1.0)));
+        } else if has_cpu_time && has(&["alloctres"]) {
+            columns.set_unless_mapped("cpu", None);
         }
+        let has_allocated_cpus = match columns.position_of("cpu") {
+            Some((index, _)) => ["alloccpus", "ncpus"].contains(&words[index].as_str()),
+            None => has(&["alloctres"]),
+        };
+
         // `TimelimitRaw` is in minutes.
         if !columns.has("estimate")
             && let Some(index) = find(&["timelimitraw"])
@@ -109,7 +122,13 @@ impl SlurmTable {
         } else {
             find(&["alloctres", "reqtres"])
         };
-        Some(Self { state: find(&["state"]), resources, has_cpu_time, jobs: BTreeSet::new() })
+        Some(Self {
+            state: find(&["state"]),
+            resources,
+            has_cpu_time,
+            has_allocated_cpus,
+            jobs: BTreeSet::new(),
+        })
     }
 
     /// Returns whether the column at `index` is Slurm's state or resource list.

@@ -149,6 +149,10 @@ fn resources_are_read_as_slurm_means_them() {
         "1 0s 10s x4",
         &["divided by its processors"],
     );
+    assert_tasks("JobID|CPUTimeRAW|ReqCPUS|NCPUS\n1|40|1|4\n", "1 0s 10s x4", &[]);
+    assert_tasks("JobID|CPUTimeRAW|ReqCPUS|AllocTRES\n1|40|1|cpu=4\n", "1 0s 10s x4", &[]);
+    assert_tasks("JobID|CPUTimeRAW|ReqCPUS\n1|40|2\n", "1 0s 20s x2", &["is too long"]);
+    assert_tasks("JobID|CPUTimeRAW|ReqTRES\n1|40|cpu=2\n", "1 0s 20s x2", &["is too long"]);
 
     let text = "JobID|ElapsedRaw|TimelimitRaw|Priority\n1|5|2|17\n2|5|2|4294901759\n";
     let tasks = assert_tasks(text, "1 0s 5s, 2 0s 5s", &["largest priority"]);
