@@ -61,14 +61,30 @@ pub struct StrandedResource {
 }
 
 impl Snapshot {
-    /// Counts how many more replicas of the first pod or workload in `manifest` fit.
+    /// Counts how many more replicas of the pod or workload in `manifest` fit. If it has several,
+    /// each is counted alone. The report is then about the one that fits worst, and lists the rest.
     ///
     /// # Errors
     /// Returns an error if the manifest is invalid or describes no pod.
     pub fn capacity_for_manifest(&self, manifest: &File) -> Result<CapacityReport, ClusterError> {
-        let (snapshot, pod) = self.admit(manifest)?;
+        let (snapshot, pods) = self.admit(manifest)?;
         // Pods of equal or higher priority count as bound to their nominated nodes.
-        Ok(snapshot.with_nominated_bound(&pod).fill(&[&pod]))
+        let mut reports: Vec<_> =
+            pods.iter().map(|pod| snapshot.with_nominated_bound(pod).fill(&[pod])).collect();
+        // An unchecked count proves less than any checked one, except for 0.
+        order::sort_by_key(&mut reports, |report| {
+            let is_proved = report.count > 0 && !report.summary.is_unchecked();
+            (u64::from(report.count > 0) + u64::from(is_proved), report.count as u32)
+        });
+
+        let mut worst = reports.remove(0);
+        if !reports.is_empty() {
+            let counts: Vec<_> =
+                reports.iter().map(|report| format!("{} {}", report.pod, report.count)).collect();
+            worst.summary =
+                worst.summary.with_detail(Detail::OtherWorkloads, &[&counts.join(", ")]);
+        }
+        Ok(worst)
     }
 
     /// Counts how many more replicas of the existing workload or pod `name` fit.

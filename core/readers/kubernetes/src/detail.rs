@@ -98,6 +98,8 @@ details! {
     DeletionAwaits: "It is not deleted before {1} is ready, as its StatefulSet is OrderedReady.";
     // Draining a node that is not ready.
     DrainWaits: "The drain waits until the pod is gone, and its node is not ready: delete the Node, or taint it out-of-service.";
+    // The capacity for a manifest with several workloads.
+    OtherWorkloads: "{0} Each workload of the file is counted alone, and the others fit this often: {1}.";
 }
 
 impl Detail {

@@ -140,13 +140,13 @@ impl Snapshot {
         })
     }
 
-    /// Admits the first pod that `manifest` describes, as this cluster would. Returns a snapshot in
-    /// which the pod's template is registered, and the pod. The manifest may include the volume
-    /// claims and the priority, storage and runtime classes that the pod refers to.
-    pub(super) fn admit(&self, manifest: &File) -> Result<(Self, Pod), ClusterError> {
+    /// Admits one pod of each workload that `manifest` describes, as this cluster would. Returns a
+    /// snapshot in which their templates are registered, and at least one pod. The manifest may
+    /// include the volume claims and the priority, storage and runtime classes that they refer to.
+    pub(super) fn admit(&self, manifest: &File) -> Result<(Self, Vec<Pod>), ClusterError> {
         reject_unsupported_format(manifest)?;
         let mut snapshot = self.clone();
-        let pod = with_items(std::slice::from_ref(manifest), &mut |items| {
+        let pods = with_items(std::slice::from_ref(manifest), &mut |items| {
             items
                 .iter()
                 .try_for_each(|item| item.read(|object| snapshot.admission.add_object(object)))?;
@@ -163,15 +163,18 @@ impl Snapshot {
                 }
                 snapshot.admit_new(&spec).map(Some)
             };
+
+            let mut pods = Vec::new();
             for item in items {
-                if let Some(pod) = item.read(&mut admit_object)? {
-                    return Ok(pod);
-                }
+                pods.extend(item.read(&mut admit_object)?);
             }
-            Err(Phrase::NoPodInManifest.with(&[&manifest.name]).into())
+            if pods.is_empty() {
+                return Err(Phrase::NoPodInManifest.with(&[&manifest.name]).into());
+            }
+            Ok(pods)
         })?;
         snapshot.admission.add_all_ports_and_volumes(&mut snapshot.scheduler);
-        Ok((snapshot, pod))
+        Ok((snapshot, pods))
     }
 }
 

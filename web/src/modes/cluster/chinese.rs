@@ -191,6 +191,7 @@ fn detail_template(detail: Detail) -> &'static str {
         Detail::AboveLimit => "它无法创建：{1} 请求 {2}，而上限只有 {3}。",
         Detail::Unstated => "{0}容器 {1} 没有声明。",
         Detail::OnePerNode => "DaemonSet 在它的每个节点上只运行一个 Pod。",
+        Detail::OtherWorkloads => "{0}文件中的工作负载是分别计算的，其余的还能放：{1}。",
         Detail::AwaitsOrdinal => "它的 StatefulSet 按序创建（OrderedReady），要等 {1} 就绪。",
         Detail::DeletionAwaits => "它的 StatefulSet 按序删除（OrderedReady），要等 {1} 就绪。",
         Detail::DrainWaits => {

@@ -20,6 +20,20 @@ fn cpu_is_stranded_where_memory_runs_out() {
 }
 
 #[test]
+fn a_manifest_with_several_workloads_is_judged_by_the_one_that_fits_worst() {
+    let manifest = "kind: Pod
+metadata: {name: front}
+spec: {containers: [{resources: {requests: {cpu: 1}}}]}
+---
+kind: Pod
+metadata: {name: ledger}
+spec: {containers: [{resources: {requests: {cpu: 500}}}]}";
+    let capacity = cluster(&[node("n1", 8, 8)]).capacity_for_manifest(&file(manifest)).unwrap();
+    assert_eq!((capacity.pod.as_str(), capacity.count), ("default/ledger", 0));
+    assert!(capacity.summary.text.ends_with("default/front 8."), "{}", capacity.summary);
+}
+
+#[test]
 fn limit_ranges_and_quotas_apply_to_a_new_pod() {
     let items = [
         node("n1", 8, 8),
