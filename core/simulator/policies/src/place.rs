@@ -38,7 +38,7 @@ use std::sync::Arc;
 use switchyard_algorithms::kube::Profile;
 use switchyard_base::clock::Duration;
 use switchyard_base::graph::Graph;
-use switchyard_base::ids::{NodeId, Resources, Speed};
+use switchyard_base::ids::{NodeId, Resources, Speed, TaskId};
 use switchyard_base::policy::script::ScriptSupport;
 use switchyard_base::policy::{Entry, Extensible, Family, Policy};
 
@@ -64,15 +64,28 @@ pub struct TaskGraphInfo<'a> {
     pub fetch: &'a [Duration],
 }
 
-/// A task of the dependency graph that is running or has ended.
+/// The tasks that a rule for task graphs must plan, and the resources that it may use.
+#[doc(hidden)]
+#[derive(Clone, Debug, Default)]
+pub struct PlanScope {
+    /// The tasks, in the order that breaks ties.
+    pub tasks: Vec<PlannedTask>,
+    /// The resources that containers leave for tasks, indexed by node.
+    pub capacities: Vec<Resources>,
+}
+
+/// A task in a [`PlanScope`].
 #[doc(hidden)]
 #[derive(Clone, Copy, Debug)]
-pub struct StartedVertex {
-    pub vertex: usize,
-    /// The task's node, or `None` if it was rejected.
-    pub node: Option<NodeId>,
-    /// The predicted time until the task ends.
-    pub time_left: Duration,
+pub struct PlannedTask {
+    pub task: TaskId,
+    pub vertex: Option<u32>,
+    pub work: Duration,
+    pub demand: Resources,
+    /// Whether the task's node waits for it even while it is not among the waiting tasks.
+    pub is_awaited: bool,
+    /// The node of a task that is running or completed, and the predicted time until it ends.
+    pub started: Option<(NodeId, Duration)>,
 }
 
 /// A policy that chooses waiting tasks and their nodes.
@@ -154,17 +167,16 @@ pub trait Placer: Send {
     #[doc(hidden)]
     fn mark_dispatched(&mut self, _vertex: usize) {}
 
-    /// Returns whether the rule needs [`Placer::set_started`] to be called.
+    /// Returns whether the rule needs [`Placer::set_scope`] to be called.
     #[doc(hidden)]
     fn plans_graph(&self) -> bool {
         false
     }
 
-    /// Receives the tasks that had started when the rule first met the nodes that are now up, just
-    /// before [`Placer::place`]. `capacities` has the resources that containers then left for
-    /// tasks, indexed by node.
+    /// Receives the tasks to plan, just before [`Placer::place`]. The rule keeps its plan for as long
+    /// as it receives the same `Arc`.
     #[doc(hidden)]
-    fn set_started(&mut self, _started: Arc<[StartedVertex]>, _capacities: Arc<[Resources]>) {}
+    fn set_scope(&mut self, _scope: &Arc<PlanScope>) {}
 
     /// Returns a boxed copy of the rule, including its state.
     fn boxed_clone(&self) -> Box<dyn Placer>;

@@ -12,7 +12,8 @@
 //! tasks that fit together, and a task's mean time is taken over the processors that it fits on.
 //!
 //! A graph that is under way can be scheduled again. Its started tasks keep their processors, and
-//! only the time that they have left counts.
+//! only the time that they have left counts. CPOP then adds the wait for a processor to its time for
+//! the critical path.
 //!
 //! Ties go to the lowest index. Upward ranks are doubles, computed as the mean plus the maximum
 //! over the outgoing paths. Two mathematically equal ranks may differ in the last bit, which then
@@ -162,12 +163,28 @@ impl Dag {
         let path = self.critical_path(&path_lengths);
         let path_time =
             |processor: usize| path.iter().map(|&task| self.time[task][processor]).sum::<u64>();
-        let fastest =
-            (0..self.processors()).min_by_key(|&processor| path_time(processor)).unwrap_or(0);
+        let next = path.iter().copied().find(|&task| self.started[task].is_none());
+        let waits = next.map_or(vec![0; self.processors()], |task| self.waits_for_started(task));
+        let fastest = (0..self.processors())
+            .min_by_key(|&processor| waits[processor].saturating_add(path_time(processor)))
+            .unwrap_or(0);
         self.schedule(
             |a, b| path_lengths[a].cmp(&path_lengths[b]),
             |task| (path.contains(&task) && self.fits(task, fastest)).then_some(fastest),
         )
+    }
+
+    /// Returns the time for which the started tasks keep `task` from each processor.
+    fn waits_for_started(&self, task: usize) -> Vec<u64> {
+        let elsewhere = Slot { start: 0, finish: 0, processor: self.processors() };
+        let slots: Vec<Slot> = self.started.iter().map(|slot| slot.unwrap_or(elsewhere)).collect();
+        let mut busy = vec![Vec::new(); self.processors() + 1];
+        for (other, slot) in slots.iter().enumerate() {
+            busy[slot.processor].push(other);
+        }
+
+        let wait = |processor| self.earliest_slot(task, processor, &slots, &busy[processor]).start;
+        (0..self.processors()).map(wait).collect()
     }
 
     /// Returns the length of the longest path through each task, multiplied by the number of

@@ -1,20 +1,23 @@
-//! Shared code of the policies for task graphs. The whole graph is scheduled once for the nodes
-//! that are up. When that set changes, the tasks that have not started are scheduled again, around
-//! those that are running. Each node gets its tasks in the order of the schedule, and runs as many
-//! at once as its resources allow.
+//! Shared code of the policies for task graphs. The tasks that have arrived are scheduled for the
+//! nodes that are up. When further tasks arrive or that set changes, the tasks that have not started
+//! are scheduled again, around those that are running. Each node gets its tasks in the order of the
+//! schedule, and runs as many at once as its resources allow.
 //!
-//! The schedule accounts only for the declared work of the graph's tasks, so the run may fall
-//! behind it; its order and nodes are kept regardless. Tasks outside the graph go to the first node
-//! that fits. If nothing is running and the next scheduled task cannot start, for example because
-//! it was not admitted, the schedule is bypassed.
+//! The schedule accounts only for the predicted work of its tasks, so the run may fall behind it;
+//! its order and nodes are kept regardless. Tasks outside the schedule go to the first node that
+//! fits. If nothing is running and the next scheduled task cannot start, for example because it was
+//! not admitted, the schedule is bypassed.
 
 use super::mapping::{run_time, usable_capacity};
-use super::{Context, NodeState, Placement, Placer, Request, StartedVertex, TaskGraphInfo};
+use super::{
+    Context, NodeState, Placement, Placer, PlanScope, PlannedTask, Request, TaskGraphInfo,
+};
 use crate::balance::Key;
+use std::collections::BTreeMap;
 use std::sync::Arc;
 use switchyard_algorithms::optimize::heft::{Dag, Schedule};
-use switchyard_base::ids::{NodeId, RegionId, Resources, TaskId};
-use switchyard_base::order::Sort as _;
+use switchyard_base::ids::{NodeId, RegionId, TaskId};
+use switchyard_base::order::{CollectOrdered as _, Sort as _};
 
 /// Maximum number of (task, node) pairs for which a schedule is computed.
 const PAIRS_MAX: usize = 4_000_000;
@@ -52,9 +55,12 @@ impl Placer for GraphPlanner {
         true
     }
 
-    fn set_started(&mut self, started: Arc<[StartedVertex]>, capacities: Arc<[Resources]>) {
-        self.plan.started = started;
-        self.plan.capacities = capacities;
+    fn set_scope(&mut self, scope: &Arc<PlanScope>) {
+        if !Arc::ptr_eq(&self.plan.scope, scope) {
+            self.plan.scope = scope.clone();
+            self.plan.nodes.clear();
+            self.plan.schedule = None;
+        }
     }
 
     fn place(
@@ -71,62 +77,73 @@ impl Placer for GraphPlanner {
     }
 }
 
-/// The task graph and the current schedule.
+/// The tasks to plan and the current schedule.
 #[derive(Clone, Debug, Default)]
 struct Plan {
-    tasks: Option<Arc<Tasks>>,
+    /// The successors of each vertex, with the transfer time to them in microseconds.
+    successors: Arc<[Vec<(u32, u64)>]>,
+    scope: Arc<PlanScope>,
     /// The nodes that were up at planning time.
     nodes: Vec<NodeId>,
-    /// The tasks that had started at planning time.
-    started: Arc<[StartedVertex]>,
-    /// The resources that containers left for tasks at planning time, indexed by node.
-    capacities: Arc<[Resources]>,
     schedule: Option<Arc<Order>>,
     /// Whether each vertex has been dispatched.
     is_dispatched: Vec<bool>,
 }
 
-#[derive(Debug)]
-struct Tasks {
-    requests: Vec<Request<'static>>,
-    /// The dependencies, as (from vertex, to vertex, transfer time in microseconds).
-    edges: Vec<(usize, usize, u64)>,
+/// The identity of a task in a plan.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
+enum PlanKey {
+    Vertex(u32),
+    Task(TaskId),
 }
 
-/// The planned start and node of each vertex, and the order on each node.
+impl PlanKey {
+    fn new(vertex: Option<u32>, task: TaskId) -> Self {
+        vertex.map_or(Self::Task(task), Self::Vertex)
+    }
+}
+
+/// The planned start and node of each task of the scope, and the order on each node.
 #[derive(Debug)]
 struct Order {
+    /// The index of each task in the scope.
+    indices: BTreeMap<PlanKey, usize>,
     start: Vec<u64>,
     /// `None` for a task that had started on a node outside the plan.
     node: Vec<Option<NodeId>>,
-    /// The vertices of each node in execution order, indexed like the nodes that were up at
-    /// planning time.
+    /// The tasks of each node in execution order, indexed like the nodes that were up at planning
+    /// time.
     queues: Vec<Vec<usize>>,
 }
 
+impl Order {
+    fn index_of(&self, request: &Request) -> Option<usize> {
+        self.indices.get(&PlanKey::new(request.vertex, request.task)).copied()
+    }
+}
+
 impl Plan {
+    /// Stores the graph. The scope is the whole graph until the caller sets another.
     pub fn prepare(&mut self, graph_info: &TaskGraphInfo) {
-        let request = |vertex: usize| Request {
+        let task = |vertex: usize| PlannedTask {
             task: TaskId(0),
             vertex: Some(vertex as u32),
             work: graph_info.work[vertex],
-            region: RegionId(0),
             demand: graph_info.demand[vertex],
-            weight: 1,
-            key: Key::Task(TaskId(0)),
+            is_awaited: true,
+            started: None,
         };
-        let edge = |from: usize| {
+        let successors = |from: usize| {
             let after = graph_info.graph.successors(from).iter();
             // `fetch` is the time to transfer a task's output.
-            after.map(move |to| (from, *to as usize, graph_info.fetch[from].0))
+            after.map(|to| (*to, graph_info.fetch[from].0)).collect()
         };
+
         let count = graph_info.graph.len();
-        let tasks = Tasks {
-            requests: (0..count).map(request).collect(),
-            edges: (0..count).flat_map(edge).collect(),
-        };
+        let tasks = (0..count).map(task).collect();
         *self = Self {
-            tasks: Some(Arc::new(tasks)),
+            successors: (0..count).map(successors).collect(),
+            scope: Arc::new(PlanScope { tasks, capacities: Vec::new() }),
             is_dispatched: vec![false; count],
             ..Self::default()
         };
@@ -144,16 +161,12 @@ impl Plan {
         if ids != self.nodes {
             let mut up: Vec<NodeState> = nodes.iter().filter(|node| node.up).cloned().collect();
             for node in &mut up {
-                if let Some(&capacity) = self.capacities.get(node.id.index()) {
+                if let Some(&capacity) = self.scope.capacities.get(node.id.index()) {
                     node.capacity = capacity;
                     node.free = capacity;
                 }
             }
-            self.schedule = self
-                .tasks
-                .as_ref()
-                .and_then(|tasks| tasks.schedule(rule, &up, &self.started))
-                .map(Arc::new);
+            self.schedule = self.schedule(rule, &up).map(Arc::new);
             self.nodes = ids;
         }
 
@@ -167,12 +180,12 @@ impl Plan {
         }
 
         let idle = nodes.iter().all(|node| !node.up || node.active == 0);
-        let may_bypass = |request: &Request| match (&self.schedule, request.vertex) {
-            (Some(order), Some(vertex)) => idle || order.node[vertex as usize].is_none(),
-            _ => true,
+        let is_planned = |request: &Request| {
+            let order = self.schedule.as_ref();
+            order.and_then(|order| order.node[order.index_of(request)?]).is_some()
         };
         let task = waiting.iter().position(|request| {
-            may_bypass(request) && nodes.iter().any(|node| node.can_take(request))
+            (idle || !is_planned(request)) && nodes.iter().any(|node| node.can_take(request))
         })?;
         let node = nodes.iter().find(|node| node.can_take(&waiting[task]))?.id;
         Some(self.dispatch(Placement { task, node }, waiting))
@@ -193,18 +206,30 @@ impl Plan {
         waiting: &[Request],
         nodes: &[NodeState],
     ) -> Option<(u64, Placement)> {
+        let tasks = &self.scope.tasks;
+        let indices: Vec<_> = waiting.iter().map(|request| order.index_of(request)).collect();
+        let mut is_pending: Vec<bool> = tasks.iter().map(|task| task.is_awaited).collect();
+        for index in indices.iter().flatten() {
+            is_pending[*index] = true;
+        }
+        let was_dispatched = |index: usize| {
+            tasks[index].vertex.is_some_and(|vertex| self.is_dispatched[vertex as usize])
+        };
+
         let next: Vec<Option<usize>> = order
             .queues
             .iter()
-            .map(|queue| queue.iter().copied().find(|vertex| !self.is_dispatched[*vertex]))
+            .map(|queue| {
+                queue.iter().copied().find(|task| is_pending[*task] && !was_dispatched(*task))
+            })
             .collect();
         let startable = |(task, request): (usize, &Request)| {
-            let vertex = request.vertex? as usize;
-            let node = order.node[vertex]?;
+            let index = indices[task]?;
+            let node = order.node[index]?;
             let machine = self.nodes.iter().position(|candidate| *candidate == node)?;
-            let is_due = self.is_dispatched[vertex] || next[machine] == Some(vertex);
+            let is_due = was_dispatched(index) || next[machine] == Some(index);
             let fits = nodes.iter().any(|state| state.id == node && state.can_take(request));
-            (is_due && fits).then_some((order.start[vertex], Placement { task, node }))
+            (is_due && fits).then_some((order.start[index], Placement { task, node }))
         };
         waiting
             .iter()
@@ -212,44 +237,56 @@ impl Plan {
             .filter_map(startable)
             .min_by_key(|(start, placement)| (*start, placement.task))
     }
-}
 
-impl Tasks {
-    fn schedule(
-        &self,
-        rule: fn(&Dag) -> Schedule,
-        nodes: &[NodeState],
-        started: &[StartedVertex],
-    ) -> Option<Order> {
-        if nodes.is_empty() || self.requests.len().saturating_mul(nodes.len()) > PAIRS_MAX {
+    /// Schedules the tasks of the scope on `nodes`.
+    fn schedule(&self, rule: fn(&Dag) -> Schedule, nodes: &[NodeState]) -> Option<Order> {
+        let tasks = &self.scope.tasks;
+        if nodes.is_empty()
+            || tasks.is_empty()
+            || tasks.len().saturating_mul(nodes.len()) > PAIRS_MAX
+        {
             return None;
         }
-        let times = self
-            .requests
-            .iter()
-            .map(|task| nodes.iter().map(|node| run_time(task, node)).collect())
-            .collect();
-        let mut dag = Dag::new(times, &self.edges).ok()?;
+        let keys = tasks.iter().map(|task| PlanKey::new(task.vertex, task.task));
+        let indices: BTreeMap<PlanKey, usize> = keys.zip(0..).collect_ordered();
+
+        let mut times = Vec::new();
+        let mut edges = Vec::new();
+        for (from, &PlannedTask { task, vertex, work, demand, .. }) in tasks.iter().enumerate() {
+            let key = Key::Task(task);
+            let request =
+                Request { task, vertex, work, key, region: RegionId(0), demand, weight: 1 };
+            times.push(nodes.iter().map(|node| run_time(&request, node)).collect());
+            let successors = vertex.and_then(|vertex| self.successors.get(vertex as usize));
+            for &(successor, transfer) in successors.into_iter().flatten() {
+                if let Some(&to) = indices.get(&PlanKey::Vertex(successor)) {
+                    edges.push((from, to, transfer));
+                }
+            }
+        }
+
+        let mut dag = Dag::new(times, &edges).ok()?;
         dag.set_resources(
             nodes.iter().map(usable_capacity).collect(),
-            self.requests.iter().map(|task| task.demand).collect(),
+            tasks.iter().map(|task| task.demand).collect(),
         );
-        for task in started {
-            let processor = nodes.iter().position(|node| Some(node.id) == task.node);
-            dag.set_started(task.vertex, processor, task.time_left.0);
+        for (index, task) in tasks.iter().enumerate() {
+            if let Some((host, time_left)) = task.started {
+                dag.set_started(index, nodes.iter().position(|node| node.id == host), time_left.0);
+            }
         }
         let schedule = rule(&dag);
 
         let mut queues = vec![Vec::new(); nodes.len()];
-        let mut vertices: Vec<usize> = (0..schedule.slots.len()).collect();
-        vertices
-            .order_by_key(|vertex| (schedule.slots[*vertex].start, schedule.slots[*vertex].finish));
-        for vertex in vertices {
-            if let Some(queue) = queues.get_mut(schedule.slots[vertex].processor) {
-                queue.push(vertex);
+        let mut by_start: Vec<usize> = (0..schedule.slots.len()).collect();
+        by_start.order_by_key(|task| (schedule.slots[*task].start, schedule.slots[*task].finish));
+        for task in by_start {
+            if let Some(queue) = queues.get_mut(schedule.slots[task].processor) {
+                queue.push(task);
             }
         }
         Some(Order {
+            indices,
             start: schedule.slots.iter().map(|slot| slot.start).collect(),
             node: schedule.slots.iter().map(|slot| Some(nodes.get(slot.processor)?.id)).collect(),
             queues,

@@ -4,7 +4,7 @@
 //! Topcuoglu, Hariri and Wu (2002), section 4.2: a task's upward rank is its mean running time plus
 //! the longest path after it, including data transfers. In order of decreasing rank, each task goes
 //! to the node where it finishes first, into a gap between already planned tasks if it fits. The
-//! plan is kept while the same nodes are up, and otherwise made again for the remaining tasks.
+//! plan is made again for the remaining tasks when others arrive or the nodes change.
 
 use super::Placer;
 use super::graph_planner::GraphPlanner;

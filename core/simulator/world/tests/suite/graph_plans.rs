@@ -1,6 +1,8 @@
-//! Tests of the plans of `heft` and `cpop` for a graph that is under way.
+//! Tests of the plans of `heft` and `cpop` for tasks that are under way or arrive later.
 
-use crate::measurements::assert_variants;
+use crate::measurements::{assert_variants, measure};
+use switchyard_base::rng::Rng;
+use switchyard_support::Edited as _;
 
 const PLANNERS: [&str; 2] = ["heft", "cpop"];
 
@@ -85,5 +87,92 @@ until: 130s
     for step in ["add_node: {name: w3, cpu: 0.25}", "crash: leader"] {
         let scenario = format!("{scenario}script: [{{at: 5s, {step}}}]");
         assert_variants(&scenario, &PLANNERS, "makespan", 100.0);
+    }
+}
+
+/// Four tasks of 60 s follow one of 10 s, on four nodes.
+const MORNING: &str = "
+nodes: [{count: 4}]
+policies: {binding: late, place: VARIANT}
+workload:
+  - class: morning
+    tasks: [{name: A, work: 10s}, {work: 60s, after: [A]}, {work: 60s, after: [A]},
+        {work: 60s, after: [A]}, {work: 60s, after: [A]}]
+";
+
+#[test]
+fn a_later_workflow_does_not_delay_an_earlier_one() {
+    let scenario = format!(
+        "{MORNING}  - class: evening
+    tasks: [{{name: B, work: 10s, arrival: 1h}}, {{work: 90s, after: [B], arrival: 1h}},
+        {{work: 90s, after: [B], arrival: 1h}}, {{work: 90s, after: [B], arrival: 1h}},
+        {{work: 90s, after: [B], arrival: 1h}}]"
+    );
+    assert_variants(&scenario, &PLANNERS, "classes.morning.turnaround.max", 70.0);
+    assert_variants(&scenario, &PLANNERS, "classes.evening.turnaround.max", 100.0);
+}
+
+#[test]
+fn no_node_waits_for_a_task_whose_dependency_has_not_arrived() {
+    let scenario = format!(
+        "{MORNING}  - {{class: evening, tasks: [{{name: B, work: 1s, arrival: 1h}}, {{work: 500s, after: [B]}}]}}"
+    );
+    assert_variants(&scenario, &PLANNERS, "classes.morning.turnaround.max", 70.0);
+}
+
+#[test]
+fn tasks_without_dependencies_go_where_they_finish_first() {
+    let listed = "tasks: [{work: 100s}, {work: 100s}, {work: 100s}]";
+    let generated = "arrivals: {deterministic: {every: 1s}}, limit: 3, service: 100s";
+    for source in [listed, generated] {
+        let scenario = format!(
+            "nodes: [{{}}, {{speed: 10}}]
+policies: {{binding: late, place: VARIANT}}
+workload: [{{{source}}}]"
+        );
+        assert_variants(&scenario, &PLANNERS, "makespan", 30.0);
+    }
+}
+
+#[test]
+fn a_new_critical_path_avoids_a_busy_node() {
+    let scenario = "
+nodes: [{count: 2}]
+policies: {binding: late, place: VARIANT}
+workload: [{tasks: [{work: 50s}, {work: 100s, arrival: 5s}]}]";
+    assert_variants(scenario, &PLANNERS, "makespan", 105.0);
+}
+
+#[test]
+fn work_that_arrives_after_a_task_has_ended_never_changes_it() {
+    for seed in 0..40 {
+        let mut rng = Rng::stream(seed, "tasks");
+        let mut tasks = Vec::new();
+        for index in 0..8 {
+            let has_dependency = seed % 2 == 0 && index > 0 && rng.below(2) == 0;
+            let after =
+                if has_dependency { format!("t{}", rng.below(index)) } else { String::new() };
+            let (work, arrival) = (1 + rng.below(30), 10 * rng.below(3));
+            tasks.push(format!(
+                "{{name: t{index}, work: {work}s, arrival: {arrival}s, after: [{after}]}}"
+            ));
+        }
+        let early = format!(
+            "nodes: [{{}}, {{cpu: 2}}, {{speed: 2}}]
+policies: {{binding: late, place: VARIANT}}
+workload:
+  - {{class: early, tasks: [{}]}}",
+            tasks.join(", ")
+        );
+        let both = format!(
+            "{early}
+  - {{class: late, tasks: [{{work: 99s, arrival: 1h, after: [t3]}}, {{work: 80s, arrival: 1h}}]}}"
+        );
+
+        let metric = "classes.early.turnaround.mean";
+        for planner in PLANNERS {
+            let alone = measure(&early.edited("VARIANT", planner), metric);
+            assert_variants(&both, &[planner], metric, alone);
+        }
     }
 }

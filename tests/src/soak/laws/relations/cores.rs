@@ -40,9 +40,8 @@ fn core_for_each_task(experiment: &mut Experiment) -> Verdict {
 }
 
 /// Checks that every placement rule gives the times of first fit if there is a core for each task,
-/// all cores are equally fast, and no data is transferred. The tasks arrive together, because the
-/// plan for a graph ignores arrivals. The first node has the spare cores, since `cpop` binds the
-/// critical path to it.
+/// all cores are equally fast, and no data is transferred. The tasks arrive together. The first
+/// node has the spare cores, since `cpop` binds the critical path to it.
 fn ample_cores(experiment: &mut Experiment) -> Verdict {
     let rng = &mut experiment.rng;
     let mut case = Case::draw(rng);

@@ -82,10 +82,8 @@ impl World {
             );
             let is_custom = self.active_policies.policies.place.index()
                 >= switchyard_base::policy::CUSTOM_INDEX;
-            if !self.dependencies.is_empty()
-                && self.control_plane.dispatcher(control).placer.plans_graph()
-            {
-                self.pass_plan_origin(control);
+            if self.control_plane.dispatcher(control).placer.plans_graph() {
+                self.pass_plan_origin(control, &waiting);
             }
             let setup = &self.setup;
             let requests =
@@ -201,7 +199,9 @@ impl World {
         let fastest = eligible.min_by_key(|node| Reverse(node.speed)).map(|node| node.id);
         let Some(node) = fastest else { return false };
         let Some(item) = dispatcher.central_queue.dequeue(now) else { return false };
-        if let Some(vertex) = self.tasks.vertex(item.task, &self.setup) {
+        if self.setup.graph.is_some()
+            && let Some(vertex) = self.tasks.vertex(item.task, &self.setup)
+        {
             dispatcher.placer.mark_dispatched(vertex);
         }
 
