@@ -1,9 +1,9 @@
 //! Interventions: the forms of `stall` and `cancel` whose target is a message, a cut link, a cache,
 //! the load or the script. A prefix tells the kind of target, as it does in `client/web`.
 
-use super::{Input, Problem, Scenario, ScenarioError, Step, TimedCondition, from_text};
+use super::{Input, Problem, ScenarioError, TimedCondition, from_text};
 use serde::{Deserialize, Serialize};
-use switchyard_base::clock::{Duration, Time};
+use switchyard_base::clock::Duration;
 use switchyard_text::{message, phrase};
 
 const MESSAGE_PREFIX: &str = "message/";
@@ -113,7 +113,8 @@ impl Input {
         from_text(text)
     }
 
-    /// Returns the intervention that this input stands for, if any.
+    /// Returns the intervention that this input stands for, if any. A run takes the input literally
+    /// instead if it names one of the run's classes or workers, such as a class `cache/get`.
     pub fn intervention(&self) -> Option<Intervention<'_>> {
         match self {
             Self::Stall(TimedCondition { node, length }) => {
@@ -235,22 +236,5 @@ pub fn check_load_change(
                 "没有设置了 arrivals 的来源，因此没有可以改变的到达率"
             ),
         )),
-    }
-}
-
-impl Scenario {
-    /// Sorts the script by time. Cancelled steps are removed, because they would take effect again
-    /// if they followed the step that cancels them.
-    pub fn prune_and_sort_script(&mut self) {
-        let mut cancelled_after = Time::NEVER;
-        self.script.reverse();
-        self.script.retain(|step| {
-            if step.input.intervention() == Some(Intervention::CancelFaults) {
-                cancelled_after = cancelled_after.min(step.at);
-            }
-            step.at <= cancelled_after || !step.input.is_fault_or_repair()
-        });
-        self.script.reverse();
-        Step::sort_by_time(&mut self.script);
     }
 }

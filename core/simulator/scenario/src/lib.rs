@@ -23,6 +23,7 @@ mod bursts;
 #[doc(hidden)]
 pub mod constraints;
 mod disks;
+mod action;
 mod elastic;
 mod faults;
 mod metric;
@@ -48,6 +49,8 @@ mod tiers;
 mod write;
 mod compat;
 
+#[doc(hidden)]
+pub use action::{Action, ActionReader};
 pub use batch::{
     Batch, BatchJob, BatchQueue, BatchStage, Blocks, Checkpoints, GangAdmission, Speculation,
     Stragglers,

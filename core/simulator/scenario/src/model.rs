@@ -140,6 +140,12 @@ impl<'a> Model<'a> {
         &self.tiers
     }
 
+    /// Returns the reader that gives each input its meaning in this run.
+    pub fn action_reader(&self) -> crate::ActionReader {
+        let scenario = self.written_scenario();
+        crate::ActionReader::new(scenario).with_caches(scenario, self.tiers())
+    }
+
     /// Returns the graph of the calls between the sources.
     pub fn call_graph(&self) -> &CallGraph {
         self.call_graph.get_or_init(|| {

@@ -7,15 +7,20 @@ use crate::names::name;
 use crate::report::CauseKind;
 use crate::template::Template;
 use switchyard_base::order::sort_by_key;
-use switchyard_scenario::{Errors, Input, Intervention, Scenario, Step, to_inline_yaml};
+use switchyard_scenario::{Action, ActionReader, Errors, Input, Scenario, Step, to_inline_yaml};
 use switchyard_world::system::SystemHistory;
+
+/// The name of a step that has no name of its own.
+const ANY_STEP: Template = &["the step {0} at {1}", "在 {1} 时执行了 {0}"];
 
 /// Returns the suspects in the script, in order of time. Steps that do the same to several
 /// replicas of a tier at once are one suspect.
 pub fn suspects(scenario: &Scenario, history: &SystemHistory) -> Vec<Suspect> {
+    let actions = ActionReader::new(scenario);
     let mut steps: Vec<(usize, &Step)> = scenario.script.iter().enumerate().collect();
     steps.retain(|(_, step)| {
-        step.at <= history.end() && (!is_repair(&step.input) || ends_speed_up(scenario, step))
+        step.at <= history.end()
+            && (!is_repair(&step.input, &actions) || ends_speed_up(scenario, step))
     });
     sort_by_key(&mut steps, |(index, step)| (step.at.0, *index as _));
 
@@ -34,13 +39,13 @@ pub fn suspects(scenario: &Scenario, history: &SystemHistory) -> Vec<Suspect> {
             continue;
         }
 
-        let (kind, template, mut subject) = describe(&step.input);
+        let (kind, template, mut subject) = describe(actions.read(&step.input));
         let mut indices = vec![index];
         let simultaneous =
             steps[position + 1..].iter().take_while(|(_, it)| it.at.since(step.at) < SIMULTANEOUS);
         for &(other, Step { input, .. }) in simultaneous {
             if is_alike(&step.input, input, history) {
-                subject = format!("{subject}, {}", describe(input).2);
+                subject = format!("{subject}, {}", describe(actions.read(input)).2);
                 indices.push(other);
                 is_taken[other] = true;
             }
@@ -48,7 +53,7 @@ pub fn suspects(scenario: &Scenario, history: &SystemHistory) -> Vec<Suspect> {
 
         // A later fault of a crashed node is skipped, and would act only in the experiments.
         for &(other, later) in &steps[position + 1..] {
-            if !is_taken[other] && is_masked(scenario, step, later) {
+            if !is_taken[other] && is_masked(scenario, &actions, step, later) {
                 indices.push(other);
                 is_taken[other] = true;
             }
@@ -64,12 +69,12 @@ pub fn injects_errors(errors: &Errors) -> bool {
     errors.rate > 0.0 || errors.nodes.values().any(|rate| *rate > 0.0)
 }
 
-fn is_repair(input: &Input) -> bool {
+fn is_repair(input: &Input, actions: &ActionReader) -> bool {
     match input {
         Input::Uncordon(_) | Input::Up(_) => true,
         Input::SetErrors(errors) => !injects_errors(errors) && errors.overload.is_none(),
-        _ if input.intervention() == Some(Intervention::CancelFaults) => true,
-        _ => input.is_fault_or_repair() && !input.is_fault(),
+        _ if actions.read(input) == Action::CancelFaults => true,
+        _ => actions.is_fault_or_repair(input) && !input.is_fault(),
     }
 }
 
@@ -83,9 +88,9 @@ fn ends_speed_up(scenario: &Scenario, step: &Step) -> bool {
 }
 
 /// Returns whether `crash` leaves a node down until the `later` fault of that node.
-fn is_masked(scenario: &Scenario, crash: &Step, later: &Step) -> bool {
+fn is_masked(scenario: &Scenario, actions: &ActionReader, crash: &Step, later: &Step) -> bool {
     let Input::Crash(node) = &crash.input else { return false };
-    let (kind, _, subject) = describe(&later.input);
+    let (kind, _, subject) = describe(actions.read(&later.input));
     let is_restart = |step: &Step| {
         matches!(step.input, Input::Restart(_)) && (crash.at..=later.at).contains(&step.at)
     };
@@ -166,20 +171,26 @@ fn scaling(
     (Suspect { may_help, ..suspect }, indices)
 }
 
-/// Returns the kind of trigger that `input` is, the template of its name, and its subject.
-fn describe(input: &Input) -> (Option<CauseKind>, Template, String) {
+/// Returns the kind of trigger that `action` is, the template of its name, and its subject.
+fn describe(action: Action) -> (Option<CauseKind>, Template, String) {
     let trigger = |kind, subject: &str| (Some(kind), name(kind), subject.to_owned());
-    let (template, subject): (Template, _) = match input {
-        _ if let Some(Intervention::FlushCache(target)) = input.intervention() => {
-            return trigger(CauseKind::Flush, target);
+    let input = match action {
+        Action::Plain(input) => input,
+        Action::FlushCache(target) => return trigger(CauseKind::Flush, target),
+        Action::Stall(stall) => return trigger(CauseKind::Pause, &stall.node),
+        Action::SetLoad { percent, .. } => {
+            let template = &["the change of the load to {0} % at {1}", "负载在 {1} 时变为 {0}%"];
+            return (None, template, percent.to_string());
         }
-        _ if let Some(Intervention::SetLoad { percent, .. }) = input.intervention() => (
-            &["the change of the load to {0} % at {1}", "负载在 {1} 时变为 {0}%"],
-            percent.to_string(),
-        ),
+        Action::DelayMessage { .. } => return (None, ANY_STEP, "stall".to_owned()),
+        Action::CancelRequests(_) | Action::MendLink(..) | Action::CancelFaults => {
+            return (None, ANY_STEP, "cancel".to_owned());
+        }
+    };
+
+    let (template, subject): (Template, _) = match input {
         Input::Crash(node) => return trigger(CauseKind::Crash, node),
         Input::Pause(node) => return trigger(CauseKind::Pause, node),
-        Input::Stall(stall) => return trigger(CauseKind::Pause, &stall.node),
         Input::Slow(slow) => return trigger(CauseKind::SlowReplica, &slow.node),
         Input::Partition(_) | Input::Cut(_) | Input::Isolate(_) | Input::Impair(_) => {
             return trigger(CauseKind::Partition, "");
@@ -216,7 +227,7 @@ fn describe(input: &Input) -> (Option<CauseKind>, Template, String) {
         _ => {
             let yaml = to_inline_yaml(input);
             let key = yaml.trim_start_matches(['{', ' ']).split(':').next().unwrap_or_default();
-            (&["the step {0} at {1}", "在 {1} 时执行了 {0}"], key.to_owned())
+            (ANY_STEP, key.to_owned())
         }
     };
     (None, template, subject)

@@ -2,7 +2,7 @@
 //! the way to get the expected behaviour.
 
 use super::{Context, Note};
-use crate::{Binding, Input, OnCrash, ServiceTime, TierSetup};
+use crate::{Action, ActionReader, Binding, Input, OnCrash, ServiceTime, TierSetup};
 use std::collections::BTreeSet;
 use switchyard_base::order::CollectOrdered;
 use switchyard_text::message;
@@ -17,6 +17,7 @@ pub(super) fn notes(cx: &Context, notes: &mut Vec<Note>) {
     notes.extend(separate_pools(cx));
     notes.extend(unqueued_async_call(cx));
     notes.extend(formula_without_tiers(cx));
+    notes.extend(ambiguous_flush(cx));
     let first_sources = cx.scenario.first_sources();
     for index in cx.sources() {
         let first = first_sources[cx.scenario.workload[index].class.as_str()];
@@ -54,6 +55,25 @@ fn note_global_limits(cx: &Context, notes: &mut Vec<Note>) {
             notes.push(Note::surprise(&limit.path, reason));
         }
     }
+}
+
+/// Returns a note if a step that flushes a cache could also mean to cancel a class.
+fn ambiguous_flush(cx: &Context) -> Option<Note> {
+    let literal = ActionReader::new(cx.scenario);
+    let actions = literal.clone().with_caches(cx.scenario, &cx.tiers);
+    for (path, input) in &cx.steps {
+        if let Action::FlushCache(target) = actions.read(input)
+            && let Action::CancelRequests(class) = literal.read(input)
+        {
+            let reason = message!(
+                "this step flushes {target:?}, which can also be written cancel: {class}; to \
+                 cancel the class {class:?}, give it another name",
+                "这一步清空“{target}”的缓存，它也可以写作 cancel: {class}；如果要取消类别“{class}”的请求，请给该类别改名"
+            );
+            return Some(Note::surprise(&path.to_string(), reason));
+        }
+    }
+    None
 }
 
 /// Returns a note if a tier needs particular units of a redundant service.
@@ -245,18 +265,19 @@ fn further_source(cx: &Context, index: usize, first: usize) -> Option<Note> {
 /// Returns a note if a call waits for the miss of a cache that fetches missing keys itself.
 fn miss_of_read_through(cx: &Context, index: usize) -> Option<Note> {
     let calls = cx.graph.stages[index].concat();
+    let written = cx.additions.calls(cx.scenario, index);
     let never_misses = |position: usize| {
         // A read-through cache passes on the miss of a cache that it asks in turn.
         let fetches = &cx.graph.stages[calls[position].callee];
-        !calls[position].is_optional
+        !written[position].optional
             && !fetches.is_empty()
             && fetches.iter().flatten().all(|call| cx.tiers.keys[call.callee].cache.is_none())
     };
     let call = calls.iter().find(|call| call.on_miss.is_some_and(never_misses))?;
     let reason = message!(
-        "this call is never made, because a cache with calls fetches a missing key itself; remove \
-         either the cache's calls or this call",
-        "这次调用不会发生，因为设置了 calls 的缓存会自己取回缺失的键；请去掉缓存的 calls，或去掉这次调用"
+        "this call is never made while the cache works, because a cache with calls fetches a missing \
+         key itself; remove either the cache's calls or this call",
+        "只要缓存正常，这次调用就不会发生，因为设置了 calls 的缓存会自己取回缺失的键；请去掉缓存的 calls，或去掉这次调用"
     );
     Some(Note::surprise(&format!("workload.{index}.calls.{}.on_miss", call.position), reason))
 }

@@ -20,7 +20,7 @@ use switchyard_policies::internals::{EARTH_RADIUS_KM, central_angle};
 use switchyard_policies::place::TaskGraphInfo;
 use switchyard_policies::predict::TaskFeatures;
 use switchyard_scenario::model::Model;
-use switchyard_scenario::{CacheSpec, DeclaredAttributes, IoBurst, Policies};
+use switchyard_scenario::{ActionReader, CacheSpec, DeclaredAttributes, IoBurst, Policies};
 use switchyard_text::localise;
 
 pub(in crate::world) use switchyard_scenario::TierSetup;
@@ -63,6 +63,7 @@ pub(in crate::world) struct Setup {
     /// The I/O bursts of each task that lists some.
     pub bursts: Vec<Vec<IoBurst>>,
     pub services: Vec<ServiceSetup>,
+    pub actions: ActionReader,
     /// The dependency graph of the tasks that the scenario lists explicitly.
     pub graph: Option<Graph>,
     /// The source index and the index in its `listed_tasks` for each graph vertex. Empty without a
@@ -182,6 +183,7 @@ impl Setup {
             has_calls: model.has_calls(),
             bursts: Vec::new(),
             services: ServiceSetup::from_model(model)?,
+            actions: model.action_reader(),
             graph: model.written_scenario().dependency_graph().map_err(|(.., message)| message)?,
             vertices: Vec::new(),
             vertex_work: Vec::new(),

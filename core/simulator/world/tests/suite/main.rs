@@ -2,6 +2,7 @@
 
 #![allow(clippy::unwrap_used)]
 
+mod actions;
 mod autoscalers;
 mod client_metrics;
 mod cluster;

@@ -16,7 +16,7 @@ use switchyard_base::ids::Seq;
 use switchyard_consensus::{
     ProtocolParams as _, ProtocolTimer as _, Reads, Request, RequestId, TimerPurpose,
 };
-use switchyard_scenario::{ALL_PEERS, ControlReadMode, Impair, Input, Intervention};
+use switchyard_scenario::{ALL_PEERS, ControlReadMode, Impair, Input};
 use switchyard_text::{Phrase, localise, phrase};
 use switchyard_trace::trace::{AnySink, EventKind, Site};
 
@@ -233,21 +233,22 @@ impl Sites<'_> {
             | Input::AlignTimers(_)
             | Input::SpreadTimers(_)
             | Input::Write(_) => Some(require_replicated()),
-
-            _ if let Some(Intervention::MendLink(first, second)) = input.intervention() => {
-                Some(self.find_cut_link(first, second, network).map(drop))
-            }
-            _ if let Some(message) = input.target_message() => {
-                Some(if network.is_in_flight(Seq(message), self.control_plane) {
-                    Ok(())
-                } else {
-                    Err(localise!(
-                        "no message that was sent as #{message} is on its way",
-                        "没有编号为 #{message} 的在途消息"
-                    ))
-                })
+            Input::Drop(message) | Input::Hold(message) | Input::Deliver(message) => {
+                Some(self.check_in_flight(*message, network))
             }
             _ => None,
+        }
+    }
+
+    /// Checks that the message which the event `message` has sent is on its way.
+    pub(super) fn check_in_flight(&self, message: u64, network: &Network) -> Result<(), String> {
+        if network.is_in_flight(Seq(message), self.control_plane) {
+            Ok(())
+        } else {
+            Err(localise!(
+                "no message that was sent as #{message} is on its way",
+                "没有编号为 #{message} 的在途消息"
+            ))
         }
     }
 

@@ -2,7 +2,6 @@
 
 use crate::ledger::Command;
 use crate::world::World;
-use crate::world::clients::source::generators;
 use crate::world::network::message::MessageBody;
 use crate::world::scheduler::policies::{ActivePolicies, PolicyChoice};
 use crate::world::setup::Setup;
@@ -14,7 +13,7 @@ use crate::world::workers::worker::Worker;
 use std::sync::Arc;
 use switchyard_base::ids::{NodeId, ReplicaId, Resources, Seq, Speed};
 use switchyard_consensus::ProtocolParams as _;
-use switchyard_scenario::{Input, Intervention, NodeSpec, Slow, Submit, check_load_change};
+use switchyard_scenario::{Input, NodeSpec, Slow, Submit};
 use switchyard_text::{Phrase, localise, phrase};
 use switchyard_trace::trace::{AnySink, EventKind, PolicyFamily, Site};
 
@@ -53,19 +52,21 @@ impl World {
             return results.reduce(Result::or).unwrap_or(Ok(()));
         }
         self.check_input(input)?;
-        self.apply_input(input, cause, sink);
-        Ok(())
-    }
 
-    fn apply_input(&mut self, input: &Input, cause: Option<Seq>, sink: &mut AnySink<'_>) {
         self.stats.counts.last_change_at = self.timeline.now;
         self.containers.disturbed_at = self.containers.disturbed_at.max(self.timeline.now);
         self.record(move |recorder, world| recorder.on_input(input, world.now()));
+        self.apply_action(input, cause, sink);
+        Ok(())
+    }
 
-        if let Some(intervention) = input.intervention() {
-            self.on_intervention(intervention, sink);
-            return self.extensions.review_units_soon(&mut self.timeline);
-        }
+    /// Applies a valid input that has only one meaning.
+    pub(super) fn apply_plain_input(
+        &mut self,
+        input: &Input,
+        cause: Option<Seq>,
+        sink: &mut AnySink<'_>,
+    ) {
         // Resilience inputs concern clients, failure detectors, healing or spares.
         if (self.extensions.has_resilience() || input.resilience_key().is_some())
             && (self.parts.expect_resilience().on_resilience_input)(self, input, cause, sink)
@@ -167,20 +168,17 @@ impl World {
         if self.sites().has_selector(input) {
             return self.sites().check_selected(input, |expanded| self.check_input(expanded));
         }
+        self.check_action(input)
+    }
 
+    /// Checks an input that has only one meaning, and no selector.
+    pub(super) fn check_plain_input(&self, input: &Input) -> Result<(), String> {
         if let Some(plane) = &self.control_plane.replicated {
             input.check_supported(plane.params.abilities())?;
         }
         self.parts.check_input(input)?;
         if input.resilience_key().is_some() {
             return (self.parts.expect_resilience().check_resilience_input)(self, input);
-        }
-        if let Some(Intervention::FlushCache(name)) = input.intervention() {
-            return self.sites().flush_targets(name).map(drop);
-        }
-        if let Some(Intervention::SetLoad { percent, class }) = input.intervention() {
-            let has_source = generators(class, &self.setup).next().is_some();
-            return check_load_change(percent, class, has_source).map_err(|it| it.message);
         }
 
         let verdict = self
