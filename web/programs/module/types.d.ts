@@ -976,7 +976,8 @@ export interface Call {
    */
   on_miss?: string | null;
   /**
-   * Whether the caller goes on if the call fails; its answer then counts as degraded. Default false.
+   * Whether the caller goes on if the call fails; its answer then counts as degraded. Default false,
+   * but the call to a cache that `on_miss` names is always optional.
    */
   optional?: boolean;
   /**
@@ -5746,7 +5747,7 @@ export interface ResourceUsage {
   capacity: number;
   /** The mean number in use over time. */
   mean_busy: number;
-  /** The mean number in use divided by the mean number that existed. */
+  /** The mean number in use divided by the mean number that existed, and at most 1. */
   utilisation: number;
 }
 

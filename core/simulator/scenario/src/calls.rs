@@ -44,7 +44,7 @@ pub struct Call {
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub connections: Option<u32>,
     /// Whether the caller goes on if the call fails; its answer then counts as degraded. Default
-    /// false.
+    /// false, but the call to a cache that `on_miss` names is always optional.
     #[serde(default, skip_serializing_if = "is_default")]
     pub optional: bool,
     /// Cache class that is called earlier in the list. This call is made only if that call missed
@@ -149,7 +149,7 @@ pub struct ResolvedCall {
     pub position: usize,
     /// The size of each calling replica's connection pool.
     pub connections: Option<u32>,
-    /// Whether the caller goes on if the call fails.
+    /// Whether the caller goes on if the call fails, because it is `optional` or has a fallback.
     pub is_optional: bool,
     /// Whether the caller goes on without waiting.
     pub is_async: bool,
@@ -289,7 +289,7 @@ fn resolve_stages(
     caller: usize,
 ) -> Result<Vec<CallStage>, Problem> {
     let calls = additions.calls(scenario, caller);
-    let mut stages = Vec::new();
+    let mut stages: Vec<CallStage> = Vec::new();
     // The position of the latest finished call to each cache.
     let mut lookups = BTreeMap::new();
     let mut position = 0;
@@ -330,6 +330,12 @@ fn resolve_stages(
             }
         }
         stages.push(stage);
+    }
+
+    // A call with `on_miss` is the fallback for a cache that fails.
+    let backed: Vec<usize> = stages.iter().flatten().filter_map(|call| call.on_miss).collect();
+    for call in stages.iter_mut().flatten() {
+        call.is_optional |= backed.contains(&call.position);
     }
     Ok(stages)
 }

@@ -104,6 +104,9 @@ examples:
   the failure of an optional cache counts as a miss:
     set: {workload.1.calls: null, workload.0.calls: *aside, script: [{at: 2.5s, pause: memory}]}
     expect: {layers.db.requests: 3, clients.answered: 4, clients.degraded: 2, clients.latency.max: 0.61}
-  the failure of a required cache fails the request:
+  a failed cache falls back to on_miss although its call is not written as optional:
     set: {workload.1.calls: null, workload.0.calls: [cache, {class: db, on_miss: cache}], script: [{at: 2.5s, crash: memory}]}
-    expect: {layers.db.requests: 1, clients.failed: 2}
+    expect: {layers.db.requests: 3, clients.answered: 4, clients.failed: 0}
+  the failure of a cache without a fallback fails the request:
+    set: {workload.1.calls: null, workload.0.calls: [cache, db], script: [{at: 2.5s, crash: memory}]}
+    expect: {layers.db.requests: 2, clients.failed: 2}
