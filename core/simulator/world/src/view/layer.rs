@@ -96,7 +96,7 @@ pub struct ResourceUsage {
     pub capacity: f64,
     /// The mean number in use over time.
     pub mean_busy: f64,
-    /// The mean number in use divided by the mean number that existed.
+    /// The mean number in use divided by the mean number that existed, and at most 1.
     pub utilisation: f64,
 }
 

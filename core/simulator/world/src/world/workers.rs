@@ -8,6 +8,7 @@
 //! | `replica` | the task queue of one container of a service |
 //! | `tier` | thread pools, and the queues of tiers |
 //! | `cpu_shares` | the division of the processors among servers |
+//! | `drain` | replicas that finish their requests after they were told to stop |
 //! | `meters` | the CPU and threads that each tier uses |
 //! | `arrival` | tasks that arrive, and start or are queued |
 //! | `run` | starts, time slices and ends of tasks |
@@ -30,6 +31,7 @@ pub(super) mod server;
 pub(super) mod replica;
 pub(super) mod tier;
 mod cpu_shares;
+mod drain;
 pub(super) mod meters;
 mod arrival;
 pub(super) mod run;

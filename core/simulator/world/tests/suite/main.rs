@@ -12,6 +12,7 @@ mod convergence;
 mod controllers;
 mod default_demands;
 mod disciplines;
+mod drains;
 mod expect;
 mod fair_shares;
 mod gossip;

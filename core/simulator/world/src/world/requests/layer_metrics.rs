@@ -211,7 +211,8 @@ fn resource_usage(usage: Usage, elapsed: Duration) -> Option<ResourceUsage> {
         busy,
         capacity,
         mean_busy: busy_time / elapsed.0.max(1) as f64,
-        utilisation: if capacity_time > 0.0 { busy_time / capacity_time } else { 0.0 },
+        // A container may borrow idle cores, or still work while it is not ready.
+        utilisation: if capacity_time > 0.0 { (busy_time / capacity_time).min(1.0) } else { 0.0 },
     })
 }
 

@@ -31,6 +31,10 @@ impl World {
         self.workers[node].queue_rng_stream = self.active_policies.choices.len();
         let tasks: usize =
             self.workers.server_ids(node).map(|id| self.runner().discard_server_tasks(id)).sum();
+        for slot in 1..=self.workers[node].replicas.len() as u16 {
+            self.workers.end_drain_if_idle(ServerId { node, slot }, self.timeline.now);
+        }
+
         let worker = &mut self.workers[node];
         worker.replicas.clear();
         worker.replica_index = ReplicaIndex::default();

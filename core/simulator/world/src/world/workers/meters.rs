@@ -112,8 +112,12 @@ impl Workers {
             }
         };
 
-        if let Some((cpu, ready)) = extensions.containers_of(tier, setup) {
+        if let Some(service) = tier.service
+            && let Some((cpu, ready)) = extensions.containers_of(tier, setup)
+        {
+            let drains = self.drains(service, at);
             add_replicas(cpu, ready.count, ready.integral(at));
+            add_replicas(cpu, drains.count, drains.total_time.0 as f64);
         } else {
             for worker in routes.tier_nodes(index, self).map(|node| &self[node]) {
                 let time = worker.lifetime(at).0 as f64;

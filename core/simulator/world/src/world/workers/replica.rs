@@ -29,6 +29,8 @@ pub(in crate::world) struct ContainerServer {
     pub container: ContainerId,
     pub service: ServiceId,
     pub state: ServingState,
+    /// The time at which the replica was told to stop, while it still has requests.
+    pub(super) draining_since: Option<Time>,
     pub server: Server,
     pub(super) account: CpuAccount,
     /// Whether the next scheduling pass must visit the replica.
@@ -214,6 +216,7 @@ impl World {
             } else {
                 self.workers[id].cancel_overtaking(&mut self.timeline);
                 self.send_back_requests(id, sink);
+                self.workers.end_drain_if_idle(id, self.timeline.now);
             }
             let replica = &mut self.workers[node].replicas[index];
             replica.needs_scheduling = replica.may_start_later();
@@ -283,6 +286,7 @@ impl TaskRunner<'_> {
             container: hosted.id,
             service,
             state,
+            draining_since: None,
             server,
             account: CpuAccount::default(),
             needs_scheduling: false,
@@ -291,6 +295,9 @@ impl TaskRunner<'_> {
         };
 
         let is_reused = self.workers.replica_at(id).is_some();
+        if is_reused {
+            self.workers.end_drain_if_idle(id, self.timeline.now);
+        }
         self.workers[node].install_replica(id.slot, replica, self.timeline);
         if let Some(clients) = self.extensions.requests_mut() {
             if is_reused {
@@ -328,6 +335,9 @@ impl Workers {
         let replica = self[node].change_replica(id.slot);
         replica.state =
             if replica.state == ServingState::Hung { ServingState::Killed } else { state };
+        if replica.state == ServingState::Draining {
+            replica.draining_since = Some(timeline.now);
+        }
         if !replica.accepts_requests() {
             self[node].replica_index.accepting.retain(|(_, slot)| *slot != id.slot);
         }

@@ -4,6 +4,7 @@
 use crate::stats::CpuMeters;
 use crate::world::network::link::Network;
 use crate::world::setup::Setup;
+use crate::world::workers::drain::Drains;
 use crate::world::workers::meters::TierMeter;
 use crate::world::workers::server::{RunningTask, Server, ServerId};
 use crate::world::workers::tier::has_own_servers;
@@ -34,6 +35,8 @@ pub(in crate::world) struct Workers {
     pub(super) device_busy_until: BTreeMap<String, Time>,
     /// The meters of each tier.
     pub(super) tier_meters: Vec<TierMeter>,
+    /// The drains that have ended, for each service.
+    pub(super) ended_drains: Vec<Drains>,
     /// Whether any tier has servers of its own.
     pub(super) has_tier_servers: bool,
 }
@@ -49,6 +52,7 @@ impl Workers {
     pub fn new(setup: &Setup) -> Self {
         Self {
             tier_meters: vec![TierMeter::default(); setup.tiers.len()],
+            ended_drains: vec![Drains::default(); setup.services.len()],
             has_tier_servers: setup.tiers.iter().any(has_own_servers),
             ..Self::default()
         }
