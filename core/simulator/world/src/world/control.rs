@@ -23,6 +23,7 @@
 //! | `lapsed_primary` | the state that a primary keeps until its lease is renewed |
 //! | `membership` | control nodes that join and leave |
 //! | `leader_search` | how a client finds the leader in spite of outdated redirects |
+//! | `answer_timer` | how long a client waits for the leader |
 
 pub(super) mod plane;
 pub(super) mod node;
@@ -43,3 +44,4 @@ pub(super) mod leadership;
 pub(super) mod lapsed_primary;
 pub(super) mod membership;
 pub(super) mod leader_search;
+pub(super) mod answer_timer;

@@ -36,6 +36,7 @@ mod random_services;
 mod recovery;
 mod routing;
 mod sessions;
+mod slow_commits;
 mod slow_disk;
 mod stall_ends;
 mod system_history;

@@ -44,7 +44,7 @@ fn with_protocol(protocol: &str, text: &str) -> String {
     format!("{before}control: {{{protocol}:{}", rest.split_once(':').unwrap().1)
 }
 
-fn count_events(text: &str, matches: fn(&EventKind) -> bool) -> u64 {
+pub fn count_events(text: &str, matches: fn(&EventKind) -> bool) -> u64 {
     struct Counter {
         matches: fn(&EventKind) -> bool,
         count: u64,

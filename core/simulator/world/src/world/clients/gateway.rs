@@ -18,20 +18,21 @@
 //! the cost per second of an outage does not grow.
 
 use crate::ledger::{Command, ContainerCommand};
+use crate::world::control::answer_timer::AnswerTimer;
 use crate::world::control::host::ReplicatedPlane;
 use crate::world::control::leader_search::LeaderSearch;
 use crate::world::network::message::MessageBody;
 use crate::world::{Timer, World};
 use std::collections::VecDeque;
-use switchyard_base::clock::{Duration, Time};
+use switchyard_base::clock::Time;
 use switchyard_base::event_queue::{EventRank, TimerId};
 use switchyard_base::ids::{ClassId, ReplicaId, Seq, TaskId};
 use switchyard_base::order::{AscendingMap, sort_by_key};
 use switchyard_consensus::{REPLICAS_MAX, ReplicaSet, SESSION_REPLIES_MAX, SessionId, Stamp};
 use switchyard_trace::trace::{AnySink, Site};
 
-/// The time that the gateway waits for an answer before it retries.
-const TIMEOUT: Duration = Duration::from_millis(400);
+/// The shortest time that the gateway waits for an answer before it retries.
+const TIMEOUT_MIN_MILLIS: u64 = 400;
 
 /// The maximum number of pending commands, and the maximum range of serial numbers from a session's
 /// oldest pending command to its newest.
@@ -67,6 +68,7 @@ pub(in crate::world) struct Gateway {
     renewals: VecDeque<SessionId>,
     /// The redirects followed since a leader last served the gateway.
     search: LeaderSearch,
+    answer_timer: AnswerTimer<RequestKey, TIMEOUT_MIN_MILLIS>,
 }
 
 /// The client's side of a session.
@@ -162,6 +164,7 @@ impl Gateway {
             sessions_max,
             renewals: VecDeque::new(),
             search: LeaderSearch::default(),
+            answer_timer: AnswerTimer::default(),
         }
     }
 
@@ -195,6 +198,9 @@ impl Gateway {
 
     /// Records that the control node `from` has committed a pending command.
     fn on_recorded(&mut self, from: ReplicaId, command: &Command, now: Time) {
+        if key_of(command).is_some_and(|key| self.answer_timer.on_answer(key, from, now)) {
+            self.leader = from;
+        }
         if self.search.distrusts_redirects() {
             // The gateway has moved on if the commit took longer than its timeout, and no redirect
             // would bring it back.
@@ -211,9 +217,9 @@ impl Gateway {
         }
     }
 
-    /// Returns the control node to try after `previous` failed to answer within [`TIMEOUT`].
+    /// Returns the control node to try after `previous` failed to answer in time.
     fn next_target(&mut self, previous: ReplicaId, now: Time, node_count: u8) -> ReplicaId {
-        if self.last_heard[previous.index()] + TIMEOUT < now {
+        if self.last_heard[previous.index()] + self.answer_timer.timeout() < now {
             self.unresponsive = self.unresponsive.with(previous);
         }
         let next = |step| ReplicaId((previous.0 + step) % node_count);
@@ -370,11 +376,12 @@ impl World {
             stamp.unanswered = session.unanswered.first_key().unwrap_or(stamp.serial);
         }
         request.timer = self.timeline.event_queue.set_timer(
-            self.timeline.now + TIMEOUT,
+            self.timeline.now + gateway.answer_timer.timeout(),
             EventRank::Timer,
             Timer::GatewayTimeout(key.0, key.1),
         );
         request.target = leader;
+        gateway.answer_timer.on_sent(key, leader, self.timeline.now);
         let command = request.command;
         self.send(
             Site::Gateway,
@@ -456,6 +463,7 @@ impl World {
                 gateway.term = term;
                 gateway.leader = from;
                 gateway.search = LeaderSearch::default();
+                gateway.answer_timer.on_new_leader();
 
                 let keys: Vec<_> = gateway.requests.iter().map(|(key, _)| key).collect();
                 for key in keys {

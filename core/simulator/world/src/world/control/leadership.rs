@@ -228,6 +228,9 @@ impl World {
         };
 
         self.send(from, to, body, cause, sink);
+        if let Site::Worker(node) = to {
+            self.on_report_acknowledged(control, node, cause, sink);
+        }
     }
 
     /// Handles a message from a worker or the gateway at a node of a replicated control plane.
@@ -404,6 +407,10 @@ impl World {
                 sink,
             );
             return self.acknowledge(control, &command, cause, sink);
+        }
+
+        if let Command::Finish { node, .. } | Command::Return { node, .. } = command {
+            self.on_unrecorded_report(control, node, context.cause, sink);
         }
         if !self.control_plane.should_drop_duplicate(control, &command, &mut self.tasks) {
             let decisions = &mut self.timeline.decisions;

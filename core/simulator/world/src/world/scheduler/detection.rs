@@ -3,12 +3,17 @@
 //!
 //! A node that is silent for too long is declared dead: that is recorded, and its work is requeued.
 //! When it is heard from again, that is recorded too, and its stale attempts are recalled.
+//!
+//! A worker whose reports are not acknowledged looks for another leader, and its heartbeats go to
+//! the control nodes that it tries. So a leader that cannot commit takes the reports as signs of
+//! life, and calls the worker back when it commits again.
 
 use crate::ledger::{Command, NodeRecord};
 use crate::world::control::plane::ControlPlane;
 use crate::world::control::propose::ProposalContext;
 use crate::world::extensions::Extensions;
 use crate::world::network::link::Network;
+use crate::world::network::message::MessageBody;
 use crate::world::scheduler::dispatcher::{Dispatcher, NodeLiveness};
 use crate::world::scheduler::policies::ActivePolicies;
 use crate::world::timeline::Timeline;
@@ -56,6 +61,7 @@ impl Dispatcher {
             removed,
             is_barred: false,
             last_heard: now,
+            unacknowledged_since: None,
             liveness_timer: TimerId::NONE,
             lost_containers: Vec::new(),
             monitor: None,
@@ -118,6 +124,46 @@ impl World {
                 sink,
             );
         }
+    }
+
+    /// Handles a report of `node` that the leader has yet to record.
+    pub(in crate::world) fn on_unrecorded_report(
+        &mut self,
+        control: ReplicaId,
+        node: NodeId,
+        cause: Option<Seq>,
+        sink: &mut AnySink<'_>,
+    ) {
+        let liveness = &mut self.control_plane.dispatcher_mut(control).liveness;
+        let Some(member) = liveness.get_mut(node.index()) else { return };
+        let since = *member.unacknowledged_since.get_or_insert(self.timeline.now);
+        if self.is_commit_overdue(since) {
+            self.on_heard_from(control, node, None, cause, sink);
+        }
+    }
+
+    /// Handles the leader's acknowledgement of a report of `node`.
+    pub(in crate::world) fn on_report_acknowledged(
+        &mut self,
+        control: ReplicaId,
+        node: NodeId,
+        cause: Option<Seq>,
+        sink: &mut AnySink<'_>,
+    ) {
+        let liveness = &mut self.control_plane.dispatcher_mut(control).liveness;
+        let Some(member) = liveness.get_mut(node.index()) else { return };
+        if member.unacknowledged_since.take().is_some_and(|since| self.is_commit_overdue(since)) {
+            let term = self.control_plane.serving_term(control);
+            let body = MessageBody::Announce { term, is_renewal: false };
+            self.send(Site::Control(control), Site::Worker(node), body, cause, sink);
+        }
+    }
+
+    /// Returns whether a report that arrived at `since` has waited half of the time after which a
+    /// silent worker is suspected.
+    fn is_commit_overdue(&self, since: Time) -> bool {
+        let waited = self.timeline.now.since(since);
+        self.active_policies.heartbeat_policy().is_some_and(|detect| waited * 2 > detect.timeout)
     }
 
     /// Reacts to a committed `NodeUp`: the node gets work again unless it is cordoned or removed,

@@ -105,6 +105,8 @@ pub(in crate::world) struct NodeLiveness {
     /// Whether the node is ejected or a spare.
     pub is_barred: bool,
     pub last_heard: Time,
+    /// The arrival of the node's first report since the leader last acknowledged one.
+    pub unacknowledged_since: Option<Time>,
     /// Timer for the next check of the node's heartbeat deadline.
     pub liveness_timer: TimerId,
     /// The containers that were displaced from the node because it was declared dead, at once or

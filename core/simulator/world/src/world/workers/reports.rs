@@ -6,12 +6,13 @@
 //! to the next leader. It ignores a duplicate order with the same attempt number. A crash loses all
 //! of this except the term and the `results`, which are on its disk.
 //!
-//! While a report is unacknowledged, the worker tries another control node every [`TIMEOUT`]. A
+//! While a report is unacknowledged, the worker tries another control node after each timeout. A
 //! follower redirects it to the leader, which costs a round trip. A node that is down does not
 //! answer and loses the reports. The worker then returns to its previous leader and stops trying
-//! that node. From then on it leaves a leader only when a report has waited [`TIMEOUT`] since it
+//! that node. From then on it leaves a leader only when a report has waited a timeout since it
 //! was sent, rather than since the worker's last check.
 
+use crate::world::control::answer_timer::AnswerTimer;
 use crate::world::control::leader_search::LeaderSearch;
 use crate::world::control::plane::ControlPlane;
 use crate::world::network::link::Envelope;
@@ -19,15 +20,15 @@ use crate::world::network::message::MessageBody;
 use crate::world::workers::results::StoredResult;
 use crate::world::{Timer, World};
 use std::collections::VecDeque;
-use switchyard_base::clock::{Duration, Time};
+use switchyard_base::clock::Time;
 use switchyard_base::event_queue::Lane;
 use switchyard_base::ids::{NodeId, ReplicaId, Seq, TaskId};
 use switchyard_consensus::ReplicaSet;
 use switchyard_policies::queue::Item;
 use switchyard_trace::trace::{AnySink, EventKind, MessageKind, Site};
 
-/// The time that a worker waits for the acknowledgement of a report.
-const TIMEOUT: Duration = Duration::from_millis(500);
+/// The shortest time that a worker waits for the acknowledgement of a report.
+const TIMEOUT_MIN_MILLIS: u64 = 500;
 
 /// Number of unanswered heartbeats after which a worker tries the next control node.
 const UNANSWERED_HEARTBEATS_MAX: u8 = 3;
@@ -69,6 +70,8 @@ pub(in crate::world) struct ReportOutbox {
     acknowledged_by: Option<ReplicaId>,
     /// The state that keeps the search for a leader from circling through stale redirects.
     search: LeaderSearch,
+    /// The timeout for acknowledgements, measured on the reports of attempts.
+    answer_timer: AnswerTimer<(TaskId, u32), TIMEOUT_MIN_MILLIS>,
     /// The number of heartbeats since a leader last answered, or a redirect was followed.
     unanswered_heartbeats: u8,
     /// Number of redirects followed since the last timeout.
@@ -114,8 +117,10 @@ impl ReportOutbox {
                 return Some(previous_leader);
             }
         }
-        let is_overdue = |report: &UnackedReport| report.sent_at + TIMEOUT <= now;
-        if !self.unresponsive.is_empty() && !self.unacked.iter().any(is_overdue) {
+        let timeout = self.answer_timer.timeout();
+        let is_overdue = |report: &UnackedReport| report.sent_at + timeout <= now;
+        let is_patient = !self.unresponsive.is_empty() || self.answer_timer.is_lengthened();
+        if is_patient && !self.unacked.iter().any(is_overdue) {
             return None;
         }
         let mut others =
@@ -197,6 +202,7 @@ impl World {
             outbox.results.push(StoredResult { task, attempt, corrupted });
         }
         if let Some(attempt) = attempt_of(&body) {
+            outbox.answer_timer.on_sent(attempt, outbox.leader, self.timeline.now);
             outbox.ended_attempts.push_back(attempt);
             if outbox.ended_attempts.len() > ENDED_ATTEMPTS_MAX {
                 outbox.ended_attempts.pop_front();
@@ -208,7 +214,7 @@ impl World {
             // order.
             self.timeline.event_queue.push_to_lane(
                 Lane::Retransmission,
-                self.timeline.now + TIMEOUT,
+                self.timeline.now + outbox.answer_timer.timeout(),
                 Timer::ResendReports(node),
             );
         }
@@ -242,7 +248,7 @@ impl World {
         } else {
             None
         };
-        let next = since.unwrap_or(self.timeline.now) + TIMEOUT;
+        let next = since.unwrap_or(self.timeline.now) + outbox.answer_timer.timeout();
         self.timeline.event_queue.push_to_lane(
             Lane::Retransmission,
             next,
@@ -292,6 +298,9 @@ impl World {
             report.notified = report.notified.with(leader);
             report.sent_at = self.timeline.now;
             bodies.push(report.body);
+            if let Some(attempt) = attempt_of(&report.body) {
+                outbox.answer_timer.on_sent(attempt, leader, self.timeline.now);
+            }
         }
         for body in bodies {
             self.send(Site::Worker(node), Site::Control(leader), body, cause, sink);
@@ -362,6 +371,7 @@ impl World {
                 false
             }
             MessageBody::Ack { task, attempt } => {
+                outbox.answer_timer.on_answer((task, attempt), from, self.timeline.now);
                 outbox.on_acknowledged(from);
                 outbox.remove_settled(|body| attempt_of(body) == Some((task, attempt)));
                 outbox.results.retain(|result| (result.task, result.attempt) != (task, attempt));
@@ -381,6 +391,7 @@ impl World {
                 if term > outbox.term {
                     outbox.acknowledged_by = None;
                     outbox.search = LeaderSearch::default();
+                    outbox.answer_timer.on_new_leader();
                 }
                 if term > outbox.term || outbox.leader != from || is_renewal {
                     outbox.term = term;
