@@ -173,8 +173,8 @@ pub trait Placer: Send {
         false
     }
 
-    /// Receives the tasks to plan, just before [`Placer::place`]. The rule keeps its plan for as long
-    /// as it receives the same `Arc`.
+    /// Receives the tasks to plan, just before [`Placer::place`]. The rule keeps its plan for as
+    /// long as it receives the same `Arc`.
     #[doc(hidden)]
     fn set_scope(&mut self, _scope: &Arc<PlanScope>) {}
 

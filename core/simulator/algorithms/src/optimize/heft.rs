@@ -12,8 +12,8 @@
 //! tasks that fit together, and a task's mean time is taken over the processors that it fits on.
 //!
 //! A graph that is under way can be scheduled again. Its started tasks keep their processors, and
-//! only the time that they have left counts. CPOP then adds the wait for a processor to its time for
-//! the critical path.
+//! only the time that they have left counts. CPOP then adds the wait for a processor to its time
+//! for the critical path.
 //!
 //! Ties go to the lowest index. Upward ranks are doubles, computed as the mean plus the maximum
 //! over the outgoing paths. Two mathematically equal ranks may differ in the last bit, which then

@@ -1,7 +1,7 @@
 //! Shared code of the policies for task graphs. The tasks that have arrived are scheduled for the
-//! nodes that are up. When further tasks arrive or that set changes, the tasks that have not started
-//! are scheduled again, around those that are running. Each node gets its tasks in the order of the
-//! schedule, and runs as many at once as its resources allow.
+//! nodes that are up. When further tasks arrive or that set changes, the tasks that have not
+//! started are scheduled again, around those that are running. Each node gets its tasks in the
+//! order of the schedule, and runs as many at once as its resources allow.
 //!
 //! The schedule accounts only for the predicted work of its tasks, so the run may fall behind it;
 //! its order and nodes are kept regardless. Tasks outside the schedule go to the first node that

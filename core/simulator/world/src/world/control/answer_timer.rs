@@ -52,7 +52,7 @@ impl<K: Copy + PartialEq, const MIN_MILLIS: u64> AnswerTimer<K, MIN_MILLIS> {
         self.timed = None;
     }
 
-    /// Records the answer to `request`. Returns whether it has shown that the timeout was too short.
+    /// Records the answer to `request`. Returns whether it shows that the timeout was too short.
     pub fn on_answer(&mut self, request: K, from: ReplicaId, now: Time) -> bool {
         let timed = self.timed.take_if(|(timed, _)| *timed == request);
         let Some(sent_at) = timed.and_then(|(_, sent_at)| sent_at[from.index()]) else {

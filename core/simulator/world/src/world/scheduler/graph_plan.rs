@@ -75,8 +75,8 @@ impl World {
         self.dependencies.plan_origin = Some(origin);
     }
 
-    /// Returns the tasks that wait, run, or are linked to another by a dependency. Listed tasks come
-    /// first, in the order of the scenario.
+    /// Returns the tasks that wait, run, or are linked to another by a dependency. Listed tasks
+    /// come first, in the order of the scenario.
     fn tasks_to_plan(&self, control: ReplicaId, waiting: &[Item]) -> Vec<PlannedTask> {
         let leader = &self.control_plane.nodes[control.index()];
         // A queue that offers one task at a time would keep an awaited task from its node.
@@ -112,8 +112,8 @@ impl World {
         tasks
     }
 
-    /// Returns the tasks at either end of each dependency whose dependent has not ended. A task counts
-    /// only once it and all tasks before it have arrived.
+    /// Returns the tasks at either end of each dependency whose dependent has not ended. A task
+    /// counts only once it and all tasks before it have arrived.
     fn linked_tasks(&self, is_awaited: bool) -> Vec<PlannedTask> {
         let Some(graph) = &self.setup.graph else { return Vec::new() };
         let progress = self.graph_progress();
@@ -155,7 +155,7 @@ impl World {
         tasks
     }
 
-    /// Returns the node in service to which `task` is assigned, and the predicted time until it ends.
+    /// Returns the node in service to which `task` is assigned, and its predicted time left.
     fn remaining_run(&self, task: TaskId) -> Option<(NodeId, Duration)> {
         let progress = self.tasks.progress(task);
         let ledger = self.control_plane.ledger();
