@@ -2,6 +2,7 @@
 
 #![allow(clippy::unwrap_used)]
 
+mod actions;
 mod autoscalers;
 mod client_metrics;
 mod cluster;
@@ -11,6 +12,7 @@ mod convergence;
 mod controllers;
 mod default_demands;
 mod disciplines;
+mod drains;
 mod expect;
 mod fair_shares;
 mod gossip;
@@ -34,6 +36,7 @@ mod random_services;
 mod recovery;
 mod routing;
 mod sessions;
+mod slow_commits;
 mod slow_disk;
 mod stall_ends;
 mod system_history;
