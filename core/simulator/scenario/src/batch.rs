@@ -126,8 +126,8 @@ pub struct BatchQueue {
     /// Name of the parent queue, which must be listed earlier. Default: a top-level queue.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub parent: Option<String>,
-    /// Weight: sibling queues divide their parent's guaranteed share, or the whole cluster, in
-    /// proportion to it. Default 1.
+    /// Weight: sibling queues divide their parent's guaranteed share, or all that other work leaves
+    /// to jobs, in proportion to it. A queue of weight 0 only borrows idle capacity. Default 1.
     #[serde(default = "one_u32")]
     pub weight: u32,
     /// Maximum usage including borrowed capacity, as a share of the cluster from 0 to 1. Default 1.

@@ -299,7 +299,8 @@ impl Scenario {
         check_len("notes", self.notes.len(), 10_000)?;
         check_len("expect", self.expect.len(), 500)?;
 
-        if self.nodes.is_empty() && !(self.is_replicated() && self.workload.is_empty()) {
+        let is_control_only = self.is_replicated() && self.workload.is_empty();
+        if self.nodes.is_empty() && !is_control_only && self.pools().iter().all(|it| it.max == 0) {
             Err(Problem::new(
                 "nodes",
                 phrase!("a scenario needs at least one node", "场景至少要有一个节点"),

@@ -215,7 +215,8 @@ pub struct NodeScaling {
     /// Expander: the rule that picks a pool for containers and tasks that fit on no node.
     pub expander: Expander,
     /// Scale-down threshold, from 0 to 1: a node is unneeded while less than this share of it is
-    /// requested and its containers fit elsewhere. Default 0.5.
+    /// requested and its containers and tasks fit elsewhere. On a node with GPUs, only they count.
+    /// With 0, only nodes that run nothing but daemons are unneeded. Default 0.5.
     pub threshold: f64,
     /// Time for which a node must be unneeded before it is drained. Default 10 minutes.
     pub unneeded: Duration,
@@ -273,7 +274,7 @@ pub struct Data {
     /// at a time, and each transfer takes the share `rate` / `network.bandwidth` of its speed.
     pub rate: f64,
     /// Classes whose tasks read the shard of their key, and so run only on nodes that hold it;
-    /// needs early binding.
+    /// needs early binding. Shards lie only on nodes that all of these classes may use.
     #[serde(default)]
     pub read_by: Vec<String>,
 }

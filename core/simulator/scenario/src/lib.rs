@@ -250,7 +250,8 @@ pub struct Scenario {
     /// Default: no checksums and no stored results.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub disks: Option<Disks>,
-    /// Worker nodes. The list may be empty only with a replicated control plane and no workload.
+    /// Worker nodes. The list may be empty only with a node pool, or with a replicated control
+    /// plane and no workload.
     pub nodes: Vec<NodeSpec>,
     /// Workload: the sources of tasks.
     #[serde(default)]

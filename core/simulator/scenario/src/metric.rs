@@ -241,8 +241,9 @@ impl Scenario {
                 check_one_of(METRIC_NOUN, reason, Failure::ALL.map(|(_, key)| key).to_vec())
             }
             ["layers", _, ..] => check_item(CLASS_NOUN, path, self.classes(), check_layer_metric),
-            // `RESILIENCE_METRICS` lists only the metrics that a view holds.
+            // `RESILIENCE_METRICS` and `ELASTIC_METRICS` list only the metrics that a view holds.
             ["clients", "degraded" | "degraded_share"] => Ok(()),
+            ["data", "replicated_at"] => Ok(()),
             ["alarms", _, _, ..] => check_item(
                 phrase!("alarm", "告警"),
                 path,

@@ -15,6 +15,7 @@ mod policies;
 mod pools;
 mod quantum;
 mod scripts;
+mod shards;
 mod surprises;
 mod tiers;
 mod timeouts;
@@ -45,6 +46,7 @@ const RULES: &[fn(&Context, &mut Vec<Note>)] = &[
     backlog::notes,
     logs::notes,
     pools::notes,
+    shards::notes,
 ];
 
 /// Note about a part of the input that does not affect the run.

@@ -467,7 +467,10 @@ impl Ledger {
 
     #[cfg_attr(inline_request_paths, inline(always))]
     fn assign(&mut self, task: TaskId, node: NodeId) -> Outcome {
-        if !(self.node(node).accepts_work() || self.serves_requests(node)) {
+        if !(self.node(node).accepts_work()
+            || self.serves_requests(node)
+            || self.serves_reads(node))
+        {
             return Outcome::Ignored;
         }
         let Some(record) =

@@ -56,6 +56,10 @@ pub struct Progress {
     pub failover: Option<Stat>,
     /// The time at which the last leader failed, while it has no successor.
     pub leader_failed_at: Option<Time>,
+    /// The time at which all shards had their replicas again. It is absent if none ever lacked a
+    /// replica, if one still does, or if one is lost.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub shards_replicated_at: Option<Time>,
     // A scenario's `compare` section adds a client that sends test writes.
     /// The seconds from sending a write to its acknowledgement, in a scenario with `compare`.
     pub write_latency: Option<Stat>,

@@ -315,6 +315,7 @@ impl World {
                 world.add_worker(spec, copy)?;
             }
         }
+        world.routes.group_tiers(model, &world.workers, &world.setup);
         if !world.containers.is_empty() {
             (parts.require_containers()?.init)(&mut world);
         }
@@ -324,7 +325,7 @@ impl World {
         if let Some(control) = model.control() {
             world.init_control_nodes(control, model);
         }
-        world.routes.init_routes(model, &world.extensions, &mut context!(world));
+        world.routes.init_routes(&world.extensions, &mut context!(world));
 
         // A scenario is supervised if it has a detector policy, healing rules, alarms or
         // redundancy.

@@ -7,6 +7,9 @@
 //! decided just below the lowest common ancestor of two queues: the claimant's subtree must stay
 //! within its guarantee, and the victim's must be above its own. Limits per user and guarantees per
 //! resource are not modelled.
+//!
+//! The guarantees divide the resources that are available to the queues, while a `max` is a share
+//! of the whole cluster. A queue of weight 0 has no guarantee, and is served after its siblings.
 
 use switchyard_base::order::Sort as _;
 
@@ -21,7 +24,7 @@ pub type Amounts = [i64; 3];
 pub struct Queue {
     /// Index of the parent queue, which must be lower than this queue's index.
     pub parent: Option<usize>,
-    /// Weight relative to the sibling queues; above 0.
+    /// Weight relative to the sibling queues.
     pub weight: u32,
     /// The largest share of the cluster that the queue may hold.
     pub max: f64,
@@ -33,6 +36,8 @@ pub struct Hierarchy {
     queues: Vec<Queue>,
     /// Each queue's part of its parent's guarantee, before its own `max` is applied.
     guaranteed: Vec<f64>,
+    /// Each queue's weight divided by that of all its siblings.
+    fractions: Vec<f64>,
     /// The children of each queue. The extra last entry belongs to the root.
     children: Vec<Vec<usize>>,
 }
@@ -45,15 +50,17 @@ impl Hierarchy {
             children[queue.parent.unwrap_or(queues.len())].push(index);
         }
         let mut guaranteed: Vec<f64> = Vec::new();
+        let mut fractions = Vec::new();
         for queue in &queues {
             let siblings = &children[queue.parent.unwrap_or(queues.len())];
             let weights: f64 =
                 siblings.iter().map(|sibling| f64::from(queues[*sibling].weight)).sum();
             let parent_share =
                 queue.parent.map_or(1.0, |parent| guaranteed[parent].min(queues[parent].max));
-            guaranteed.push(parent_share * f64::from(queue.weight) / weights);
+            guaranteed.push(parent_share * f64::from(queue.weight) / weights.max(1.0));
+            fractions.push(f64::from(queue.weight) / weights.max(1.0));
         }
-        Self { queues, guaranteed, children }
+        Self { queues, guaranteed, fractions, children }
     }
 
     /// Returns the share of the cluster that `queue` is guaranteed.
@@ -68,7 +75,7 @@ impl Hierarchy {
 
     /// Returns an empty usage record for a cluster with `total` resources.
     pub fn empty_usage(&self, total: Amounts) -> Usage<'_> {
-        Usage { tree: self, total, held: vec![[0; 3]; self.queues.len()] }
+        Usage { tree: self, total, available: total, held: vec![[0; 3]; self.queues.len()] }
     }
 }
 
@@ -77,10 +84,34 @@ impl Hierarchy {
 pub struct Usage<'a> {
     tree: &'a Hierarchy,
     total: Amounts,
+    /// The part of `total` that no other kind of work holds.
+    available: Amounts,
     held: Vec<Amounts>,
 }
 
 impl Usage<'_> {
+    /// Returns this record for a cluster in which other work leaves the queues only `available`.
+    #[must_use]
+    pub fn with_available(self, available: Amounts) -> Self {
+        Self { available, ..self }
+    }
+
+    /// Returns the share of the whole cluster's CPU that `queue` is guaranteed.
+    pub fn guaranteed_cpu(&self, queue: usize) -> f64 {
+        self.guarantee(queue, 0)
+    }
+
+    /// Returns the share of the whole cluster's `resource` that `queue` is guaranteed.
+    fn guarantee(&self, queue: usize, resource: usize) -> f64 {
+        let Queue { parent, max, .. } = self.tree.queues[queue];
+        let parent_share = match parent {
+            Some(parent) => self.guarantee(parent, resource),
+            None if self.total[resource] == 0 => 1.0,
+            None => self.available[resource] as f64 / self.total[resource] as f64,
+        };
+        (parent_share * self.tree.fractions[queue]).min(max)
+    }
+
     /// Adds `times` × `amounts` to `queue` and its ancestors. A negative `times` releases
     /// resources.
     pub fn add(&mut self, queue: usize, amounts: Amounts, times: i64) {
@@ -97,17 +128,8 @@ impl Usage<'_> {
     }
 
     fn share_with(&self, queue: usize, extra: Amounts) -> f64 {
-        self.dominant_share(std::array::from_fn(|resource| {
-            self.held[queue][resource] + extra[resource]
-        }))
-    }
-
-    fn dominant_share(&self, amounts: Amounts) -> f64 {
-        amounts
-            .iter()
-            .zip(self.total)
-            .map(|(amount, total)| *amount as f64 / total.max(1) as f64)
-            .fold(0.0, f64::max)
+        let amounts = std::array::from_fn(|resource| self.held[queue][resource] + extra[resource]);
+        dominant_share(amounts, self.total)
     }
 
     /// Returns `queue` and its ancestors with their `max`, omitting those that may hold the whole
@@ -136,12 +158,16 @@ impl Usage<'_> {
     /// Returns whether `amounts` would be within the `max` of `queue` and its ancestors if they
     /// held nothing else.
     pub fn could_admit(&self, queue: usize, amounts: Amounts) -> bool {
-        self.limits(queue).all(|(_, max)| self.dominant_share(amounts) <= max + EPSILON)
+        self.limits(queue).all(|(_, max)| dominant_share(amounts, self.total) <= max + EPSILON)
     }
 
     /// Returns whether `queue` stays within its guarantee after adding `extra`.
     pub fn is_within_guarantee(&self, queue: usize, extra: Amounts) -> bool {
-        self.share_with(queue, extra) <= self.tree.guaranteed_share(queue) + EPSILON
+        (0..extra.len()).all(|resource| {
+            let amount = self.held[queue][resource] + extra[resource];
+            let share = amount as f64 / self.total[resource].max(1) as f64;
+            share <= self.guarantee(queue, resource) + EPSILON
+        })
     }
 
     /// Returns whether `claimant` may preempt tasks of `victim` to gain `extra` resources.
@@ -165,6 +191,12 @@ impl Usage<'_> {
 
     /// Returns the leaf queues in service order; ties go to the lower index.
     pub fn service_order(&self) -> Vec<usize> {
+        self.service_order_after(&[])
+    }
+
+    /// Returns the leaf queues in service order. Ties go to the queue whose number in `last_turns`
+    /// is lower or missing, and then to the lower index.
+    pub fn service_order_after(&self, last_turns: &[u64]) -> Vec<usize> {
         let root = self.held.len();
         let mut leaves = Vec::new();
         let mut stack = vec![root];
@@ -173,14 +205,25 @@ impl Usage<'_> {
             if children.is_empty() && queue != root {
                 leaves.push(queue);
             }
-            // Non-negative floats sort in the same order as their bit patterns.
             children.order_by_key(|child| {
-                (self.share(*child) / self.tree.guaranteed[*child]).to_bits()
+                let weight = self.tree.queues[*child].weight;
+                let guaranteed = self.tree.guaranteed[*child];
+                // The children of a queue without a guarantee still divide its usage by weight.
+                let divisor = if guaranteed > 0.0 { guaranteed } else { weight.max(1).into() };
+                let ratio = dominant_share(self.held[*child], self.available) / divisor;
+                // Non-negative floats sort in the same order as their bit patterns.
+                (weight == 0, ratio.to_bits(), last_turns.get(*child).copied().unwrap_or(0))
             });
             stack.extend(children.into_iter().rev());
         }
         leaves
     }
+}
+
+fn dominant_share(amounts: Amounts, total: Amounts) -> f64 {
+    let shares =
+        amounts.iter().zip(total).map(|(amount, total)| *amount as f64 / total.max(1) as f64);
+    shares.fold(0.0, f64::max)
 }
 
 #[cfg(test)]

@@ -10,7 +10,8 @@ use switchyard_base::clock::{Duration, Time};
 /// The settings of the scale-down rule.
 #[derive(Clone, Copy, Debug, PartialEq)]
 pub struct ScaleDownRule {
-    /// Utilisation below which a node may be unneeded. A node at exactly this share is needed.
+    /// Utilisation below which a node may be unneeded. A node at exactly this share is needed,
+    /// unless it is idle.
     pub threshold: f64,
     /// Time for which a node must be unneeded before it is removed.
     pub unneeded: Duration,
@@ -51,9 +52,15 @@ impl ScaleDownRule {
         utilisation: f64,
         is_movable: impl FnOnce() -> bool,
     ) -> bool {
-        since.0 = (utilisation < self.threshold && is_movable()).then(|| since.0.unwrap_or(now));
+        since.0 = (self.is_underused(utilisation) && is_movable()).then(|| since.0.unwrap_or(now));
         since.0.is_some_and(|since| now.since(since) >= self.unneeded)
             && self.is_cooldown_over(now, last_add)
+    }
+
+    /// Returns whether `utilisation` is below the threshold. An idle node always is, so that a
+    /// threshold of 0 removes the empty nodes.
+    pub fn is_underused(&self, utilisation: f64) -> bool {
+        utilisation < self.threshold || utilisation <= 0.0
     }
 
     /// Returns whether no node was added within the last `delay_after_add`.

@@ -63,7 +63,7 @@ fn check_rules(batch: &Batch) -> CheckResult {
                     phrase!("expected a queue listed before this one", "应为写在它前面的某个队列"),
                 ));
             }
-            check_range("weight", queue.weight.into(), 1.0, 1e6)
+            check_range("weight", queue.weight.into(), 0.0, 1e6)
                 .and(check_range("max", queue.max, 0.0, 1.0))
         };
         check().map_err(|problem| problem.within(index).within("queues"))?;

@@ -351,8 +351,10 @@ impl LargestNodes {
             let max = self.0.iter().map(|size| size[index]).fold(0.0, f64::max);
             if demand[index] > max {
                 let message = message!(
-                    "no node can ever hold {}: the largest has {max}",
-                    "没有节点放得下 {}：最大的只有 {max}",
+                    "no node can ever hold {}: the largest has {max}; a task runs on one node, so \
+                     use a larger node, or split the task into a gang under batch.jobs",
+                    "没有节点放得下 {}：最大的只有 {max}；一个任务只能在一个节点上运行，\
+                     请使用更大的节点，或在 batch.jobs 中用 gang 把它拆成任务组",
                     demand[index]
                 );
                 return Err(Problem::new(resource, message));

@@ -226,6 +226,15 @@ fn check_data(scenario: &Scenario, data: &Data, workers: usize) -> CheckResult {
             message!("more than {DATA_NODES_MAX} nodes", "节点超过 {DATA_NODES_MAX} 个"),
         ));
     }
+    if workers == 0 {
+        return Err(Problem::new(
+            "",
+            phrase!(
+                "shards exist from the start, so nodes must list at least one node",
+                "分片从一开始就存在，所以 nodes 中至少要有一个节点"
+            ),
+        ));
+    }
     check_range("shards", data.shards.into(), 1.0, 100_000.0)?;
     check_range("replicas", data.replicas.into(), 1.0, workers.min(7) as f64)?;
     let has_label = |label: &String| {

@@ -217,7 +217,9 @@ fn numbers_out_of_range_are_refused() {
 
     assert_error_after_node(
         "workload: [{tasks: [{work: 1, cpu: 8}]}]",
-        "line 3, column 36, workload.0.tasks.0.cpu: no node can ever hold 8: the largest has 4",
+        "line 3, column 36, workload.0.tasks.0.cpu: no node can ever hold 8: the largest has 4; \
+         a task runs on one node, so use a larger node, or split the task into a gang under \
+         batch.jobs",
     );
     assert_error_after_node(
         "workload: [{tasks: [{work: 1, priority: 2000000}]}]",

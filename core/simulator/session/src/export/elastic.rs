@@ -3,12 +3,13 @@
 use super::summary::format_seconds;
 use super::text_table::{Column, TextTable};
 use std::fmt::{Result, Write as _};
+use switchyard_world::progress::Progress;
 use switchyard_world::view::{
     AutoscalerView, BillLine, CpuRecommendation, PoolMetrics, ShardMetrics, View,
 };
 
 /// Writes the section if the run has metrics on elasticity (scaling and shard movement).
-pub(super) fn write_elastic(out: &mut String, view: &View) -> Result {
+pub(super) fn write_elastic(out: &mut String, view: &View, progress: &Progress) -> Result {
     let Some(elastic) = &view.metrics.elastic else { return Ok(()) };
     for AutoscalerView { name, replicas, peak, changes, reversals, cpu } in &elastic.autoscalers {
         writeln!(
@@ -41,6 +42,10 @@ pub(super) fn write_elastic(out: &mut String, view: &View) -> Result {
             out,
             "  shards under-replicated {under_replicated}, lost {lost}; reads failed {failed_reads}, misdirected {misdirected}"
         )?;
+        if let Some(at) = progress.shards_replicated_at {
+            let at = format_seconds(at.as_secs_f64());
+            writeln!(out, "  all shards had their replicas again at {at}")?;
+        }
     }
 
     let mut table = TextTable::new(&[

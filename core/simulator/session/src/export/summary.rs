@@ -67,7 +67,7 @@ pub fn text_from_model(
 
     let _ = super::control::write_control(&mut out, model, view, progress);
     let _ = super::resilience::write_resilience(&mut out, view, progress, layers);
-    let _ = super::elastic::write_elastic(&mut out, view);
+    let _ = super::elastic::write_elastic(&mut out, view, progress);
     let _ = super::batch::write_batch(&mut out, view);
     let _ = super::disks::write_disks(&mut out, view);
     let _ = write_services(&mut out, view);

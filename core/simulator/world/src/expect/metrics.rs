@@ -278,6 +278,7 @@ pub const METRICS: &[Metric] = &[
     metric("data.pending", "shard replicas to move", Count),
     metric("data.aborted", "shard moves aborted", Count),
     metric("data.under_replicated", "shards with too few replicas", Count),
+    metric("data.replicated_at", "time at which all shards had their replicas again", Seconds),
     metric("data.lost", "shards lost", Count),
     metric("data.failed_reads", "reads failed", Count),
     metric("data.misdirected", "reads sent to a node without their shard", Count),

@@ -44,6 +44,13 @@ impl Ledger {
         &self.shards
     }
 
+    /// Returns whether `node` is in service and holds a shard, which it serves even if it is
+    /// cordoned.
+    #[cold]
+    pub(super) fn serves_reads(&self, node: NodeId) -> bool {
+        self.node(node).is_in_service() && self.shards.slots.contains(&node)
+    }
+
     /// Sets the initial holders. `slots` lists `replicas` nodes for each shard, in shard order.
     pub fn init_shards(&mut self, replicas: usize, slots: Vec<NodeId>) {
         self.shards = ShardMap { replicas, slots };

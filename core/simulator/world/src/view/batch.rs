@@ -90,7 +90,7 @@ pub struct BatchQueueView {
     pub name: String,
     /// The number of ancestors in the queue hierarchy.
     pub depth: u32,
-    /// The share that the queue is guaranteed.
+    /// The share of the CPU that the queue is guaranteed. It shrinks while other work holds some.
     pub guaranteed: f64,
     /// The share that the queue's running tasks hold.
     pub share: f64,

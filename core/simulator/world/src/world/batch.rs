@@ -13,6 +13,7 @@
 //! | `stages` | the life of a job: its stages, their tasks, its end |
 //! | `batch_ledger` | a leader's waiting and assigned tasks, and their recalls from workers |
 //! | `scheduler` | the choice of the next tasks |
+//! | `line` | the order in which jobs are served |
 //! | `node_choice` | the choice of their nodes |
 //! | `precedence` | the limits that waiting work puts on later jobs |
 //! | `reservation` | the time at which a waiting job will fit |
@@ -28,6 +29,7 @@ mod plan;
 mod stages;
 mod batch_ledger;
 mod scheduler;
+mod line;
 mod node_choice;
 mod precedence;
 mod reservation;
@@ -63,6 +65,7 @@ pub(super) struct Batch {
     jobs: Vec<stages::JobProgress>,
     /// The scheduler's bookkeeping, indexed by control node.
     ledgers: Vec<batch_ledger::BatchLedger>,
+    line: line::Line,
     /// The tasks that are cancelled and have not ended, each with its cancellation event.
     cancelled: Vec<(TaskId, Option<Seq>)>,
     /// Whether each node was slow at the last check for stragglers, indexed by node.
@@ -189,6 +192,7 @@ impl Batch {
             tasks: Vec::new(),
             jobs: vec![stages::JobProgress::default(); spec.jobs.len()],
             ledgers: Vec::new(),
+            line: line::Line::default(),
             cancelled: Vec::new(),
             slow_nodes: Vec::new(),
             speed_changes: Vec::new(),

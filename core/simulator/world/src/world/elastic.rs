@@ -35,6 +35,7 @@ use crate::world::clients::source::Tasks;
 use crate::world::context::{Context, context};
 use crate::world::control::plane::ControlPlane;
 use crate::world::extensions::Extensions;
+use crate::world::scheduler::tiers::Routes;
 use crate::world::timeline::Timeline;
 use crate::world::workers::table::Workers;
 pub(super) use endpoints::Endpoints;
@@ -98,7 +99,7 @@ impl World {
             }
             Timer::SpotEnd(node) => self.remove_pool_node(node, sink),
             Timer::Rebalance if let Some(store) = &mut elastic.shard_store => {
-                let Some(leader) = store.begin_round(cx, sink) else { return };
+                let Some(leader) = store.begin_round(&self.routes, cx, sink) else { return };
                 self.resolve_unmapped_copies(leader, sink);
                 self.start_transfers(sink);
             }
@@ -120,7 +121,7 @@ impl Elastic {
     /// Sets up the elastic state. Must be called before the control plane is created, so that every
     /// ledger starts with the shard map.
     #[inline(never)]
-    pub fn new(model: &Model<'_>, cx: &mut Context<'_>) -> Self {
+    pub fn new(model: &Model<'_>, routes: &Routes, cx: &mut Context<'_>) -> Self {
         let spec = model.autoscale().clone().unwrap_or_else(|| Autoscale::default().into());
         let mut fixed: BTreeMap<_, _> = model.served_classes().collect_ordered();
         fixed.retain(|service, _| spec.services.iter().all(|scaler| scaler.service != **service));
@@ -141,16 +142,7 @@ impl Elastic {
             endpoints_by_service: vec![None; cx.setup.services.len()],
             service_by_class: vec![None; cx.setup.classes.len()],
             pools: pools::Pools::new(model.seed()),
-            shard_store: model.data().clone().map(|sharding_spec| {
-                ShardStore::new(
-                    sharding_spec,
-                    model,
-                    cx.control_plane,
-                    cx.workers,
-                    cx.setup,
-                    cx.timeline,
-                )
-            }),
+            shard_store: model.data().clone().map(|data| ShardStore::new(data, model, routes, cx)),
             trend: metrics::empty_trend(cx.setup.until),
             spec: spec.clone(),
         };

@@ -288,10 +288,13 @@ pub(super) struct ElasticityTable {
 
 static ELASTICITY: ElasticityTable = ElasticityTable {
     init: |world, model| {
-        world.extensions.enable_elastic(Elastic::new(model, &mut context!(world)));
+        world.extensions.enable_elastic(Elastic::new(model, &world.routes, &mut context!(world)));
     },
     on_elastic_timer: World::on_elastic_timer,
     on_recorded: |world, command| {
+        if let Command::Assign { task, node } | Command::Finish { task, node, .. } = command {
+            world.keep_node_for_task(node, task);
+        }
         world.extensions.expect_elastic_mut().on_recorded(
             command,
             world.control_plane.ledger(),

@@ -138,8 +138,9 @@ impl World {
             failovers: plane.map_or(0, |plane| plane.failovers.count()),
             failover: plane.and_then(|plane| plane.failovers.durations(self.timeline.now).stat()),
             leader_failed_at: plane.and_then(|plane| plane.failovers.failed_at),
-            // The probe is a client that measures the control plane.
+            shards_replicated_at: self.extensions.shards().and_then(|it| it.replicated_again_at()),
             degraded: self.extensions.degraded_answers().map_or(0, |(count, _)| count),
+            // The probe is a client that measures the control plane.
             write_latency: plane.and_then(|plane| plane.probe.as_ref()?.latencies.stat()),
             reads: plane.map_or(0, |plane| plane.read_indices.len() as u64),
         }

@@ -6,6 +6,8 @@
 //! | `policies` | the active policies, and changes to them |
 //! | `nodes` | the table of nodes, and which are eligible |
 //! | `dispatcher` | a dispatcher's state |
+//! | `capacity` | the nodes that any kind of work may use, and what is free there |
+//! | `unplaced` | the tasks for which no node has room |
 //! | `job_pool` | the limit on the tasks in memory |
 //! | `dispatch` | early and late binding |
 //! | `assign` | the choice of a node, and the reservation of its capacity |
@@ -39,6 +41,8 @@ mod route_explanation;
 mod shared_queue;
 pub(super) mod data_plane;
 pub(super) mod dispatcher;
+pub(super) mod capacity;
+pub(super) mod unplaced;
 pub(super) mod job_pool;
 pub(super) mod dispatch;
 mod assign;

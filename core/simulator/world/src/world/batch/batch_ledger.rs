@@ -28,6 +28,16 @@ pub(super) struct BatchLedger {
     /// The speculative copies that wait for a node.
     pub copies: Vec<TaskId>,
     pub claim: Option<PreemptionClaim>,
+    /// The sums of the assignments, indexed by node.
+    pub loads: Vec<NodeLoad>,
+}
+
+/// The tasks of all jobs on one node.
+#[derive(Clone, Copy, Default)]
+pub(super) struct NodeLoad {
+    pub reserved: Resources,
+    /// The CPU that the tasks demand, which they do not reserve under processor sharing.
+    pub cpu: u64,
 }
 
 #[derive(Clone, Default)]
@@ -122,7 +132,12 @@ impl Batch {
         let Some(batch_task) = self.batch_task(task) else { return };
         let expected_work = self.expected_work(batch_task);
         let demand = self.plan.stages[batch_task.job][batch_task.stage].attributes.demand;
-        let job_ledger = &mut self.batch_ledger_mut(control).jobs[batch_task.job];
+        let BatchLedger { jobs, loads, .. } = self.batch_ledger_mut(control);
+        loads.resize(loads.len().max(node.index() + 1), NodeLoad::default());
+        loads[node.index()].reserved.release(&need);
+        loads[node.index()].cpu += u64::from(demand.cpu);
+
+        let job_ledger = &mut jobs[batch_task.job];
         job_ledger.assignments.push(Assignment {
             task,
             node,
@@ -142,12 +157,15 @@ impl Batch {
     #[inline(never)]
     pub fn remove_assignment(&mut self, control: ReplicaId, task: TaskId) {
         let Some(batch_task) = self.batch_task(task) else { return };
-        let BatchLedger { jobs, claim, .. } = self.batch_ledger_mut(control);
+        let BatchLedger { jobs, claim, loads, .. } = self.batch_ledger_mut(control);
         let job_ledger = &mut jobs[batch_task.job];
         if let Some(index) =
             job_ledger.assignments.iter().position(|assignment| assignment.task == task)
         {
-            let demand: Amounts = job_ledger.assignments.remove(index).demand.amounts();
+            let Assignment { node, need, demand, .. } = job_ledger.assignments.remove(index);
+            loads[node.index()].reserved.reserve(&need);
+            loads[node.index()].cpu -= u64::from(demand.cpu);
+            let demand: Amounts = demand.amounts();
             job_ledger.used =
                 std::array::from_fn(|resource| job_ledger.used[resource] - demand[resource]);
         }

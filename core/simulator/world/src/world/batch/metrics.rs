@@ -76,11 +76,18 @@ impl Batch {
             (0..plan.stages.len()).map(|job| self.job_view(job, control_plane, now)).collect();
         let usage = self.count_running(&mut jobs, workers, tasks, now);
 
+        // Only the scheduler knows what other work holds, and so what the guarantees divide.
+        let scheduler = control_plane
+            .serving_control()
+            .filter(|control| self.ledgers.len() > control.index())
+            .map(|control| self.scheduler(control, cx));
+        let guarantees = scheduler.as_ref().map_or(&usage, |scheduler| &scheduler.usage);
+
         let queue =
             |(index, (since, longest)): (usize, &(Option<Time>, Duration))| BatchQueueView {
                 name: plan.spec.queues[index].name.clone(),
                 depth: plan.queues.path_to_root(index).count() as u32 - 1,
-                guaranteed: plan.queues.guaranteed_share(index),
+                guaranteed: guarantees.guaranteed_cpu(index),
                 share: usage.share(index),
                 starved: (*longest).max(measured_wait(*since, cx)).as_secs_f64(),
             };

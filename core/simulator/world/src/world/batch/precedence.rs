@@ -281,7 +281,7 @@ impl<'a> BatchScheduler<'a> {
     }
 
     /// Returns whether a queue that contains both requests would exceed its `max` if both started.
-    fn exceed_common_max(&self, first: TaskRequest, second: TaskRequest) -> bool {
+    pub fn exceed_common_max(&self, first: TaskRequest, second: TaskRequest) -> bool {
         let queues = &self.batch.plan.queues;
         let common = queues
             .path_to_root(first.queue)
@@ -294,7 +294,7 @@ impl<'a> BatchScheduler<'a> {
 
     /// Returns whether `request` could reclaim from `earlier` as soon as that had started. It then
     /// need not wait for it.
-    fn could_preempt(&self, request: TaskRequest, earlier: TaskRequest) -> bool {
+    pub fn could_preempt(&self, request: TaskRequest, earlier: TaskRequest) -> bool {
         let mut usage = self.usage.clone();
         usage.add(earlier.queue, earlier.total_demand(), 1);
         usage.may_preempt(request.queue, request.total_demand(), earlier.queue)

@@ -1,9 +1,8 @@
 //! The batch scheduler: picks the next tasks of jobs, and their nodes. A job runs as a sequence of
 //! stages, each with its own tasks.
 //!
-//! Queues are served in the order of their hierarchy, and a queue's jobs by priority and arrival. A
-//! job requests one task, or its gang's minimum number of tasks at once. Speculative copies get the
-//! capacity that no job can use.
+//! A job requests one task, or its gang's minimum number of tasks at once. The requests are served
+//! in the order of their [line](super::line).
 //!
 //! On a network without latency, a message is handled during the call that sends it. So
 //! [`BatchScheduler`] decides only one step from the current state, and the world executes that
@@ -25,7 +24,6 @@ use std::cell::OnceCell;
 use switchyard_base::clock::Time;
 use switchyard_base::event_queue::TimerId;
 use switchyard_base::ids::{NodeId, ReplicaId, Resources, TaskId};
-use switchyard_base::order::Sort as _;
 use switchyard_policies::batch::hierarchy::{Amounts, Usage};
 use switchyard_policies::batch::room::FreeCapacity;
 use switchyard_policies::queue::Item;
@@ -69,6 +67,8 @@ pub(super) struct TaskRequest {
     /// The resources that each task counts for in its queue. Unlike `need`, they include the CPU
     /// under processor sharing.
     pub demand: Resources,
+    /// The speculative copy that is to start, if the request is for one.
+    pub copy: Option<TaskId>,
 }
 
 impl TaskRequest {
@@ -158,7 +158,7 @@ impl Batch {
     ) -> Option<Item> {
         let is_local =
             self.batch_task(task).is_some_and(|batch_task| self.holds_input(batch_task, node));
-        let BatchLedger { jobs, copies, claim } = self.batch_ledger_mut(control);
+        let BatchLedger { jobs, copies, claim, .. } = self.batch_ledger_mut(control);
         let job_ledger = &mut jobs[job];
         match job_ledger.waiting.binary_search_by_key(&task, |(task, _)| *task) {
             Ok(index) => drop(job_ledger.waiting.remove(index)),
@@ -183,11 +183,9 @@ impl Batch {
     }
 }
 
-impl Dispatcher {
-    /// Returns the free capacity of the nodes that accept tasks.
-    pub(super) fn free_capacity(&self) -> FreeCapacity {
-        let rule = self.eligibility(&Resources::default());
-        FreeCapacity(self.nodes.iter().map(|node| rule.admits(node).then_some(node.free)).collect())
+fn add_resources(sum: &mut Amounts, resources: &Resources) {
+    for (sum, amount) in sum.iter_mut().zip(resources.amounts::<i64>()) {
+        *sum += amount;
     }
 }
 
@@ -198,16 +196,17 @@ impl<'a> BatchScheduler<'a> {
         dispatcher: &'a Dispatcher,
         cx: &ReadContext<'a>,
     ) -> Self {
-        let capacities = dispatcher
-            .nodes
-            .iter()
-            .filter(|node| node.up)
-            .map(|node| node.capacity.amounts::<i64>());
-        let total = capacities.fold([0; 3], |sum: Amounts, node| {
-            std::array::from_fn(|resource| sum[resource] + node[resource])
-        });
+        // The guarantees divide what is free and what jobs hold, but a `max` is a share of all.
+        let mut total = [0; 3];
+        let mut available = [0; 3];
+        for node in dispatcher.nodes.iter().filter(|node| node.up) {
+            let load = ledger.loads.get(node.id.index()).copied().unwrap_or_default();
+            add_resources(&mut total, &node.capacity);
+            add_resources(&mut available, &node.free);
+            add_resources(&mut available, &load.reserved);
+        }
+        let usage = batch.plan.queues.empty_usage(total).with_available(available);
         let free_capacity = dispatcher.free_capacity();
-        let usage = batch.plan.queues.empty_usage(total);
         let mut scheduler = Self {
             batch,
             ledger,
@@ -260,20 +259,19 @@ impl<'a> BatchScheduler<'a> {
             0 => missing,
             _ => return None, // an incomplete gang, whose remaining members are being recalled
         };
-        (job_ledger.waiting.len() >= count).then(|| TaskRequest {
+        (job_ledger.waiting.len() >= count).then(|| self.request_of(job, count))
+    }
+
+    /// Returns a request for `count` tasks of the current stage of `job`.
+    pub fn request_of(&self, job: usize, count: usize) -> TaskRequest {
+        TaskRequest {
             job,
             queue: self.batch.plan.queue_of[job],
             count,
             need: self.task_demand(job),
             demand: self.stage(job).attributes.demand,
-        })
-    }
-
-    /// Returns the jobs' requests that their queues' limits admit, in scheduling order.
-    pub fn requests(&self) -> Vec<TaskRequest> {
-        let mut requests = self.requests_with_limited();
-        requests.retain(|request| self.limiting_queue(request).is_none());
-        requests
+            copy: None,
+        }
     }
 
     /// Returns the queue whose `max` keeps `request` waiting, if any.
@@ -281,34 +279,11 @@ impl<'a> BatchScheduler<'a> {
         self.usage.limiting_queue(request.queue, request.total_demand())
     }
 
-    /// Returns the requests in scheduling order, including those that wait for a queue to fall
-    /// below its `max`. Such a job hides the later jobs of its queue, unless they may overtake it.
-    pub fn requests_with_limited(&self) -> Vec<TaskRequest> {
-        let plan = &self.batch.plan;
-        let mut requests = Vec::new();
-        for queue in self.usage.service_order() {
-            for request in plan.jobs_by_queue[queue].iter().filter_map(|job| self.request(*job)) {
-                if self.usage.admits(queue, request.total_demand()) {
-                    requests.push(request);
-                } else if self.usage.could_admit(queue, request.total_demand()) {
-                    requests.push(request);
-                    if matches!(plan.spec.gangs, GangAdmission::Strict | GangAdmission::OneByOne) {
-                        break;
-                    }
-                }
-            }
-        }
-        if self.batch.plan.spec.gangs == GangAdmission::OneByOne {
-            requests.order_by_key(|request| self.ledger.jobs[request.job].held_nodes.len());
-        }
-        requests
-    }
-
     fn next_step(&mut self) -> Option<Step> {
         let spec = &self.batch.plan.spec;
-        let requests = self.requests_with_limited();
+        let requests = self.line();
         if let Some(claim) = &self.ledger.claim {
-            let claimant = requests.iter().find(|request| request.job == claim.job);
+            let claimant = requests.iter().find(|it| it.job == claim.job && it.copy.is_none());
             if let Some(request) = claimant
                 && self.limiting_queue(request).is_none()
             {
@@ -340,6 +315,12 @@ impl<'a> BatchScheduler<'a> {
         // nodes.
         let mut cached_count: Option<(Resources, u64)> = None;
         for request in requests {
+            if request.copy.is_some() {
+                match self.place_copy(request, &mut passed) {
+                    Some(step) => return Some(step),
+                    None => continue,
+                }
+            }
             if self.limiting_queue(&request).is_some() {
                 if may_claim && let Some(claim) = self.claim_once(request, &mut claimed) {
                     return Some(Step::Reclaim(claim));
@@ -383,8 +364,7 @@ impl<'a> BatchScheduler<'a> {
                 _ => {}
             }
         }
-
-        self.place_copy(&mut passed)
+        None
     }
 }
 
@@ -432,6 +412,7 @@ impl World {
 
             match step {
                 Some(Step::Place(job, placements)) => {
+                    batch.record_turn(job);
                     self.place_batch_tasks(control, job, &placements, sink)
                 }
                 Some(Step::Hold(request, node)) => {
@@ -459,6 +440,7 @@ impl World {
         }
 
         let batch = self.batch_jobs.expect_jobs_mut();
+        batch.record_reservations(control, &read_context!(self));
         batch.record_starved_queues(control, &read_context!(self));
         let previous_timer = std::mem::replace(&mut batch.wake_timer, TimerId::NONE);
         self.timeline.event_queue.cancel(previous_timer);

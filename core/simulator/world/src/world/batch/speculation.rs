@@ -5,6 +5,9 @@
 //! running and completed tasks. As in Hadoop's own speculator, a task is copied only if a new task
 //! of median rate would end before it. A node's progress is its number of finished tasks per
 //! processor. Members of gangs are not copied, and no task is copied twice.
+//!
+//! A copy is made when a node has room for it. While other jobs wait, they would take all room
+//! between two checks, so the copy is then made at once and waits in their line.
 
 use super::scheduler::BatchScheduler;
 use super::{Batch, BatchTask};
@@ -14,6 +17,7 @@ use crate::world::timeline::Timeline;
 use crate::world::workers::worker::Worker;
 use switchyard_base::ids::{NodeId, ReplicaId};
 use switchyard_base::order::Sort as _;
+use switchyard_policies::balance::NodeState;
 use switchyard_policies::batch::speculate::{LateScheduler, TaskProgress};
 
 /// Returns the value below which the fraction `share` of `values` lies. No value may be negative.
@@ -21,6 +25,18 @@ fn quantile(mut values: Vec<f64>, share: f64) -> f64 {
     values.order_by_key(|value| value.to_bits());
     let index = (values.len() as f64 * share).ceil() as usize;
     values.get(index).or(values.last()).copied().unwrap_or(0.0)
+}
+
+/// Returns the rate below which a task is slow: the quantile `share` of `rates`, raised so that
+/// tasks which are as slow as one below it count too.
+fn slow_rate(mut rates: Vec<f64>, share: f64) -> f64 {
+    /// The relative difference of rates that the rounding of times can cause.
+    const ROUNDING: f64 = 1e-4;
+
+    rates.order_by_key(|rate| rate.to_bits());
+    let slow_count = (rates.len() as f64 * share).ceil() as usize;
+    let tied = rates[..slow_count].last().map_or(0.0, |rate| (rate * (1.0 + ROUNDING)).next_up());
+    quantile(rates, share).max(tied)
 }
 
 impl Batch {
@@ -89,7 +105,11 @@ impl BatchScheduler<'_> {
             && job_ledger.waiting.is_empty()
             && !job_ledger.assignments.is_empty()
             && self.stage(job).gang_size == 1;
-        if !is_due || progress.slots.is_empty() || self.free_capacity.total_fit_count(&need) == 0 {
+        if !is_due || progress.slots.is_empty() {
+            return Vec::new();
+        }
+        let is_contended = self.ledger.jobs.iter().any(|other| !other.waiting.is_empty());
+        if !is_contended && self.free_capacity.total_fit_count(&need) == 0 {
             return Vec::new();
         }
 
@@ -136,7 +156,7 @@ impl BatchScheduler<'_> {
             task.copied |= task.estimated_seconds_left() <= median_duration;
         }
         let rule = LateScheduler {
-            slow_rate: quantile(rates, config.slow),
+            slow_rate: slow_rate(rates, config.slow),
             minimum_age: config.min_age.as_secs_f64(),
             copies_max: max_copies as u32,
         };
@@ -147,11 +167,15 @@ impl BatchScheduler<'_> {
             let (batch_task, original_node) = originals[index];
             let is_eligible =
                 |node: &NodeId| *node != original_node && !batch.slow_nodes[node.index()];
-            if let Some(node) = self
-                .free_capacity
-                .node_with_most_free_cpu(&mut self.free_capacity.nodes().filter(is_eligible), &need)
-            {
+            let mut eligible = self.free_capacity.nodes().filter(is_eligible);
+            let with_room = self.free_capacity.node_with_most_free_cpu(&mut eligible, &need);
+            if let Some(node) = with_room {
                 self.free_capacity.try_allocate(node, &need);
+            }
+
+            let could_run =
+                |node: &NodeState| node.up && node.capacity.fits(&need) && is_eligible(&node.id);
+            if with_room.is_some() || is_contended && self.dispatcher.nodes.iter().any(could_run) {
                 chosen.push((batch_task, running[index].progress));
             }
         }

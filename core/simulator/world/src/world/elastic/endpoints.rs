@@ -247,8 +247,7 @@ impl Endpoints {
             return (host, NodeState { removed: true, up: false, ..NodeState::idle(id, name, 1) });
         };
         let removed = node.removed || entry.container.is_none();
-        let liveness = &dispatcher.liveness[node.id.index()];
-        let up = entry.is_ready && !removed && !liveness.suspected && !liveness.is_barred;
+        let up = entry.is_ready && !removed && dispatcher.liveness[node.id.index()].is_serving();
         let capacity = self.capacity_on(&node.capacity);
         (host, NodeState { id, name, removed, up, capacity, free: capacity, ..*node })
     }

@@ -38,11 +38,7 @@ impl ShardStore {
         ShardMetrics {
             moved_share: self.metrics.moved / (total_replicas * self.spec.size),
             pending: self.transfers.iter().map(|transfers| transfers.pending()).sum(),
-            under_replicated: self
-                .copy_counts
-                .iter()
-                .filter(|copies| **copies < self.spec.replicas)
-                .count() as u32,
+            under_replicated: self.under_replicated,
             lost: self.lost.count(),
             imbalance: f64::from(fullest) * self.layout.members().len() as f64 / total_replicas,
             ..self.metrics

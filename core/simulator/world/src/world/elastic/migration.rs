@@ -4,17 +4,18 @@
 //! ledger (the control plane's replicated state) replaces an old holder with the new one. Finally
 //! the old copy is dropped once no read of it is in progress. So a move never lowers the number of
 //! copies, no matter when it is aborted. The members of the layout (the partitioner's target
-//! assignment) are the nodes that accept work according to the ledger: a drained node hands its
-//! shards over, and those of a node believed to be down are copied from their other holders. Writes
-//! during a copy are not modelled.
+//! assignment) are the readers' nodes that accept work according to the ledger: a drained node
+//! hands its shards over, and those of a node believed to be down are copied from their other
+//! holders. Writes during a copy are not modelled.
 
 use super::shard_store::ShardStore;
-use crate::ledger::{Command, ContainerCommand, Ledger, ShardMap};
+use crate::ledger::{Command, ContainerCommand, ShardMap};
 use crate::world::context::Context;
 use crate::world::control::plane::ControlPlane;
 use crate::world::control::propose::ProposalContext;
 use crate::world::network::link::Network;
 use crate::world::scheduler::policies::ActivePolicies;
+use crate::world::scheduler::tiers::Routes;
 use crate::world::setup::Setup;
 use crate::world::timeline::Timeline;
 use crate::world::workers::table::Workers;
@@ -197,7 +198,12 @@ impl World {
         sink: &mut AnySink<'_>,
     ) {
         let store = self.extensions.expect_shards_mut();
+        let was_under_replicated = store.under_replicated > 0;
         store.add_copy(to, shard);
+        if was_under_replicated && store.under_replicated == 0 {
+            store.replicated_at = Some(self.timeline.now);
+        }
+
         store.unmapped.push((shard, to));
         if let Some(control_node) = self.control_plane.serving_control() {
             self.propose_holder(control_node, (shard, to), cause, sink);
@@ -207,10 +213,11 @@ impl World {
 
 impl ShardStore {
     /// Updates the layout's members from the ledger, and returns whether they changed.
-    fn update_members(&mut self, ledger: &Ledger, workers: &Workers) -> bool {
+    fn update_members(&mut self, routes: &Routes, cx: &Context<'_>) -> bool {
         let mut previous = None;
-        for node in workers.ids() {
-            let record = ledger.node(node);
+        for node in cx.workers.ids() {
+            let record = cx.control_plane.ledger().node(node);
+            let may_join = record.accepts_work() && self.may_store(node, routes, cx);
             let layout = &mut self.layout;
             // The scenario's own nodes are members before a replicated ledger has heard of them.
             if layout.members().contains(&node) {
@@ -218,7 +225,7 @@ impl ShardStore {
                     previous.get_or_insert_with(|| layout.clone());
                     layout.leave(node);
                 }
-            } else if record.accepts_work() && layout.members().len() < DATA_NODES_MAX {
+            } else if may_join && layout.members().len() < DATA_NODES_MAX {
                 previous.get_or_insert_with(|| layout.clone());
                 layout.join(node);
             }
@@ -305,6 +312,7 @@ impl ShardStore {
     /// node that carries them out, if one is serving.
     pub(super) fn begin_round(
         &mut self,
+        routes: &Routes,
         cx: &mut Context<'_>,
         sink: &mut AnySink<'_>,
     ) -> Option<ReplicaId> {
@@ -315,9 +323,7 @@ impl ShardStore {
         if !std::mem::take(&mut self.misdirected_reads).is_empty() {
             cx.control_plane.dispatcher_mut(control_node).mark_capacity_may_have_grown();
         }
-        if self.update_members(cx.control_plane.ledger(), cx.workers)
-            | std::mem::take(&mut self.must_replan_moves)
-        {
+        if self.update_members(routes, cx) | std::mem::take(&mut self.must_replan_moves) {
             self.plan_moves(cx.control_plane, cx.timeline, sink);
         }
         Some(control_node)

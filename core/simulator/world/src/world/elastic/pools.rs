@@ -16,7 +16,7 @@ use switchyard_trace::trace::{AnySink, RetirementReason, ScalingEvent};
 
 #[derive(Clone)]
 pub(super) struct Pools {
-    /// Every node that a pool has had.
+    /// Every node that a pool has had, sorted by ID.
     pub members: Vec<PoolNode>,
     pub pending_node_orders: Vec<NodeOrder>,
     pub last_scale_up: Option<Time>,
@@ -73,6 +73,11 @@ impl Pools {
             metrics,
             rng,
         }
+    }
+
+    /// Returns the index of `node` in `members`, if it belongs to a pool.
+    pub fn member_index(&self, node: NodeId) -> Option<usize> {
+        self.members.binary_search_by_key(&node, |member| member.node).ok()
     }
 
     /// Returns the number of nodes that `pool` has had.
@@ -246,8 +251,8 @@ impl Extensions {
     /// Records that an input drains or uncordons `node`, if it belongs to a pool.
     pub fn set_drained_by_operator(&mut self, node: NodeId, is_drained: bool) {
         let Some(elastic) = self.elastic_mut() else { return };
-        if let Some(member) = elastic.pools.members.iter_mut().find(|member| member.node == node) {
-            member.is_drained_by_operator = is_drained;
+        if let Some(index) = elastic.pools.member_index(node) {
+            elastic.pools.members[index].is_drained_by_operator = is_drained;
         }
     }
 

@@ -1,9 +1,9 @@
 //! Scale-down of node pools: a node is drained, and removed once it is empty.
 //!
 //! [`switchyard_policies::scale::unneeded`] decides when a node is unneeded, and a trial run of the
-//! scheduler decides whether its containers fit elsewhere. A node stays while a disruption budget
-//! allows no eviction from it. Tasks are not moved, but finish where they are. Until they have,
-//! scale-up may return their node to service.
+//! schedulers decides whether its containers and tasks fit elsewhere. A node stays while a
+//! disruption budget allows no eviction from it. Tasks are not moved, but finish where they are.
+//! Until they have, scale-up may return their node to service.
 //!
 //! Consolidation follows Karpenter: a node whose containers fit elsewhere is removed however full
 //! it is. Otherwise one or several nodes are replaced by a single cheaper node, which joins before
@@ -16,12 +16,14 @@ use crate::world::World;
 use crate::world::containers::orchestrate::Trial;
 use crate::world::containers::services::Services;
 use crate::world::context::{Context, ReadContext, context, read_context};
+use crate::world::scheduler::capacity::Capacity;
 use crate::world::setup::Setup;
 use crate::world::workers::table::Workers;
+use std::cmp::Reverse;
 use switchyard_base::clock::{Duration, Time};
-use switchyard_base::ids::{NodeId, ReplicaId, Seq};
-use switchyard_base::order::sort_by_key;
-use switchyard_policies::scale::unneeded::{self, ScaleDownRule};
+use switchyard_base::ids::{NodeId, ReplicaId, Seq, TaskId};
+use switchyard_base::order::{Sort as _, sort_by_key};
+use switchyard_policies::scale::unneeded::{ScaleDownRule, UnneededSince};
 use switchyard_scenario::{Input, NodeScaling};
 use switchyard_trace::trace::{AnySink, RetirementReason, ScalingEvent};
 
@@ -73,6 +75,7 @@ impl World {
         let mut next_trial = None;
         let mut trials = 0;
         let mut replaceable = Vec::new();
+        let already_leaving = leaving.len();
         for index in 0..elastic.pools.members.len() {
             let elastic = self.extensions.expect_elastic();
             let mut member = elastic.pools.members[index];
@@ -82,20 +85,27 @@ impl World {
 
             // The ledger is the control plane's replicated record of nodes and containers.
             let ledger = self.control_plane.ledger();
-            let has_tasks = !ledger.node(member.node).down
-                && self.workers.has_tasks_outside_containers(member.node);
+            // A node that was declared dead serves nothing, although it still holds its old work if
+            // it is only paused or cut off.
+            let is_dead = ledger.node(member.node).down;
+            let has_tasks = !is_dead && self.workers.has_tasks_outside_containers(member.node);
+            let has_work = has_tasks || has_containers(member.node, ledger, &self.setup);
             let is_consolidated = consolidate && !has_tasks;
-            let utilisation = if is_consolidated {
-                f64::MIN
+            let utilisation = if is_consolidated || is_dead {
+                0.0
+            } else if threshold == 0.0 {
+                // This threshold asks for the nodes that run nothing but daemons.
+                f64::from(u8::from(has_work))
             } else {
-                self.workers.requested_share(member.node, ledger)
+                self.workers.requested_share(member.node, &self.setup)
             };
             let may_leave =
-                elastic.may_leave(&[member], leaving.len(), ledger, &self.workers, &self.setup);
+                elastic.may_leave(&[member], &leaving, ledger, &self.workers, &self.setup);
 
-            let needs_trial = utilisation < threshold
+            // The work of a node that has just been retired may be counting on an empty one.
+            let needs_trial = rule.is_underused(utilisation)
                 && may_leave
-                && has_containers(member.node, ledger, &self.setup);
+                && (has_work || leaving.len() > already_leaving);
             if needs_trial && index >= first_trial {
                 trials += 1;
                 if trials > MAX_TRIAL_RUNS {
@@ -105,11 +115,8 @@ impl World {
             let is_left_out = needs_trial && (index < first_trial || trials > MAX_TRIAL_RUNS);
 
             let fits_elsewhere = || {
-                let nodes = [&leaving[..], reserved, &[member.node]].concat();
-                let cx = &read_context!(self);
-                let mut trial = Trial::for_drain(control, &nodes, &[], &self.containers, cx);
-                trial.schedule();
-                trial.is_complete()
+                let nodes = [&leaving[..], &[member.node]].concat();
+                self.fits_elsewhere(control, &nodes, reserved)
             };
             let is_movable = || may_leave && (!needs_trial || fits_elsewhere());
             // A node that is left out keeps the time since which it has been unneeded.
@@ -149,6 +156,69 @@ impl World {
                 sink,
             );
         }
+    }
+
+    /// Makes the pool node `node` needed again if no other node has room for `task`, which begins
+    /// or ends there now. An iteration alone would miss the tasks that run between two of them.
+    pub(in crate::world) fn keep_node_for_task(&mut self, node: NodeId, task: TaskId) {
+        let pools = &self.extensions.expect_elastic().pools;
+        let unneeded_index = |node| {
+            let index = pools.member_index(node)?;
+            (pools.members[index].unneeded != UnneededSince::default()).then_some(index)
+        };
+        let Some(index) = unneeded_index(node) else { return };
+        let Some(control) = self.control_plane.serving_control() else { return };
+        let Some(state) = self.tasks.get(task) else { return };
+        if !self.needs_only_node(task) {
+            return;
+        }
+
+        let cx = &read_context!(self);
+        let needed = match Capacity::new(control, &[node], &self.routes, cx).try_place(state) {
+            // Two unneeded nodes must not count on each other, so the older one stays.
+            Some(other) => unneeded_index(other).map(|other| other.min(index)),
+            None => Some(index),
+        };
+        if let Some(index) = needed {
+            let pools = &mut self.extensions.expect_elastic_mut().pools;
+            pools.members[index].unneeded = UnneededSince::default();
+        }
+    }
+
+    /// Returns whether all work of the `leaving` nodes fits on others, apart from the `reserved`.
+    fn fits_elsewhere(&self, control: ReplicaId, leaving: &[NodeId], reserved: &[NodeId]) -> bool {
+        let cx = &read_context!(self);
+        let ledger = self.control_plane.ledger();
+        let closed = [leaving, reserved].concat();
+        let mut capacity = Capacity::new(control, &closed, &self.routes, cx);
+        if leaving.iter().any(|node| has_containers(*node, ledger, &self.setup)) {
+            let mut trial = Trial::for_drain(control, &closed, &[], &self.containers, cx);
+            trial.schedule();
+            if !trial.is_complete() {
+                return false;
+            }
+            for (node, demand) in &trial.added_demands {
+                capacity.add_container(*node, demand);
+            }
+        }
+
+        // Tasks that have outlasted a drain hold up no other.
+        let mut tasks = Vec::new();
+        for member in self.extensions.expect_elastic().pool_members(&self.workers) {
+            if leaving.contains(&member.node)
+                && !member.is_overdue(cx.now)
+                && !ledger.node(member.node).down
+            {
+                for server in self.workers[member.node].node_servers() {
+                    server.find(|item| {
+                        tasks.extend(self.tasks.get(item.task));
+                        false
+                    });
+                }
+            }
+        }
+        tasks.order_by_key(|task| Reverse(task.attributes.demand.amounts::<u64>()));
+        tasks.into_iter().all(|task| capacity.try_place(task).is_some())
     }
 
     /// Starts draining a pool node for removal. Only a spot termination notice overrides an earlier
@@ -263,11 +333,11 @@ impl PoolNode {
 
 impl Elastic {
     /// Returns whether pool minimums, disruption budgets and shard replication allow removing
-    /// `set`, while `leaving` other nodes are already retiring.
+    /// `set`, while the `leaving` nodes are already retiring.
     fn may_leave(
         &self,
         set: &[PoolNode],
-        leaving: usize,
+        leaving: &[NodeId],
         ledger: &Ledger,
         workers: &Workers,
         setup: &Setup,
@@ -292,16 +362,14 @@ impl Elastic {
             (keeps_minimum || ledger.node(member.node).down)
                 && !movable_on(member.node, ledger, setup).any(is_protected)
         };
+        let nodes: Vec<_> = set.iter().map(|member| member.node).collect();
         set.iter().all(is_removable)
-            && self.shard_store.as_ref().is_none_or(|store| store.can_spare(set.len() + leaving))
+            && self.shard_store.as_ref().is_none_or(|store| store.can_spare(&nodes, leaving))
     }
 
     fn pool_member(&mut self, node: NodeId) -> &mut PoolNode {
-        self.pools
-            .members
-            .iter_mut()
-            .find(|member| member.node == node)
-            .expect("a retiring node belongs to a pool")
+        let index = self.pools.member_index(node).expect("a retiring node belongs to a pool");
+        &mut self.pools.members[index]
     }
 
     /// Orders one cheaper node, if there is one, for up to `max_leaving` of the `replaceable` ones.
@@ -314,9 +382,8 @@ impl Elastic {
         cx: &mut Context<'_>,
         sink: &mut AnySink<'_>,
     ) {
-        let ledger = cx.control_plane.ledger();
         sort_by_key(&mut replaceable, |member| {
-            ((cx.workers.requested_share(member.node, ledger) * 1e6) as u64, 0)
+            ((cx.workers.requested_share(member.node, cx.setup) * 1e6) as u64, 0)
         });
 
         let next_trial = self.pools.next_replacement_trial;
@@ -354,7 +421,7 @@ impl Elastic {
         let nodes = set.iter().map(|member| member.node).collect::<Vec<_>>();
         let mut best_pool = None;
         let mut best_price = set.iter().map(|member| node_price(&pools[member.pool])).sum::<f64>();
-        if !self.may_leave(set, 0, cx.control_plane.ledger(), cx.workers, cx.setup)
+        if !self.may_leave(set, &[], cx.control_plane.ledger(), cx.workers, cx.setup)
             || pools.iter().all(|pool| node_price(pool) >= best_price)
         {
             return None;
@@ -387,27 +454,6 @@ impl Elastic {
             }
         }
         Some((best_pool?, nodes))
-    }
-}
-
-impl Workers {
-    /// Returns the share of `node` that is requested. A node that was declared dead serves nothing,
-    /// although it still holds its old work if it is only paused or cut off.
-    fn requested_share(&self, node: NodeId, ledger: &Ledger) -> f64 {
-        if ledger.node(node).down {
-            return 0.0;
-        }
-
-        let worker = &self[node];
-        let capacity = worker.host_server.capacity;
-        let free = worker.host_server.free;
-        unneeded::utilisation(
-            [
-                [worker.host_server.cpu_in_use(), capacity.cpu],
-                [capacity.memory - free.memory, capacity.memory],
-            ]
-            .map(|pair| pair.map(f64::from)),
-        )
     }
 }
 

@@ -1,10 +1,10 @@
 //! Scale-up of node pools: decides which nodes the pending work needs.
 //!
-//! Pending work consists of containers for which the scheduler found no node, and tasks that wait
-//! at the dispatcher for capacity. As in Kubernetes' cluster autoscaler, a trial run packs it first
-//! fit, with all of the scheduler's filters. Nodes that are starting or still empty come first, or
-//! every iteration would order them again. Then each pool offers nodes for as long as the next one
-//! would take some work, and the expander picks an offer.
+//! Pending work consists of the containers and tasks that their schedulers have published as
+//! unplaced. As in Kubernetes' cluster autoscaler, a trial run packs it first fit, with all of the
+//! scheduler's filters. Nodes that are starting or still empty come first, or every iteration would
+//! order them again. Then each pool offers nodes for as long as the next one would take some work,
+//! and the expander picks an offer.
 //!
 //! One pool grows per iteration, unless spread or affinity ends its offer. Then the expander picks
 //! again, so that the pools of several zones grow together.
@@ -15,13 +15,15 @@ use super::scale_down::has_containers;
 use crate::world::World;
 use crate::world::containers::orchestrate::Trial;
 use crate::world::context::{ReadContext, context, read_context};
+use crate::world::scheduler::tiers::Routes;
+use crate::world::scheduler::unplaced::{Unplaced, UnplacedTasks};
 use switchyard_algorithms::kube;
 use switchyard_base::clock::Time;
-use switchyard_base::ids::{NodeId, ReplicaId, Resources, TaskId};
+use switchyard_base::ids::{NodeId, ReplicaId};
 use switchyard_base::order::sort_by_key;
 use switchyard_base::rng::Rng;
 use switchyard_policies::scale::expander::{Packing, ScaleUpOption, Size};
-use switchyard_scenario::{NodeIndex, NodeSpec};
+use switchyard_scenario::NodeSpec;
 use switchyard_trace::trace::AnySink;
 
 /// The decisions of one iteration.
@@ -35,21 +37,14 @@ struct ScaleUpPlan {
     awaited: Vec<NodeId>,
 }
 
-/// A group of `count` identical tasks that wait for a node.
-#[derive(Clone, Copy)]
-struct PendingTasks {
-    tier: Option<usize>,
-    demand: Resources,
-    count: u64,
-}
-
 /// A trial run for the pending containers, together with the pending tasks.
 #[derive(Clone)]
 struct Estimate<'a> {
     elastic: &'a Elastic,
     cx: &'a ReadContext<'a>,
     trial: Trial<'a>,
-    tasks: Vec<PendingTasks>,
+    routes: &'a Routes,
+    tasks: Vec<UnplacedTasks>,
     placed_tasks: u64,
     /// The number in the name of each pool's latest node.
     last_numbers: Vec<usize>,
@@ -68,19 +63,25 @@ impl World {
     /// Orders nodes for the pending work, or returns retiring nodes to service. Returns the nodes
     /// that the work is expected to use, which would be ordered again if they were removed.
     pub(super) fn grow_pools(&mut self, control: ReplicaId, sink: &mut AnySink<'_>) -> Vec<NodeId> {
-        let tasks = self.pending_tasks(control);
-        let unplaced = &self.control_plane.dispatcher(control).orchestrator.unplaced;
-        if tasks.is_empty() && unplaced.is_empty() {
-            return Vec::new();
-        }
-
         let elastic = self.extensions.expect_elastic();
         let cx = &read_context!(self);
+        let Unplaced { tasks, mut awaited } = self.unplaced_tasks(control);
+        if let Some(batch) = self.batch_jobs.get() {
+            awaited.extend(batch.awaited_nodes(control, cx));
+        }
+        awaited.retain(|node| elastic.pools.member_index(*node).is_some());
+
+        let containers = &self.control_plane.dispatcher(control).orchestrator.unplaced;
+        if tasks.is_empty() && containers.is_empty() {
+            return awaited;
+        }
+
         let pools = &elastic.spec.pools;
         let estimate = Estimate {
             elastic,
             cx,
             trial: Trial::for_unplaced(control, pools, &self.containers, cx),
+            routes: &self.routes,
             tasks,
             placed_tasks: 0,
             last_numbers: (0..pools.len()).map(|pool| elastic.pools.added_count(pool)).collect(),
@@ -97,41 +98,7 @@ impl World {
         for node in plan.recalled {
             self.keep_pool_node(node, sink);
         }
-        plan.awaited
-    }
-
-    fn pending_tasks(&self, control: ReplicaId) -> Vec<PendingTasks> {
-        let dispatcher = self.control_plane.dispatcher(control);
-        let mut pending: Vec<PendingTasks> = Vec::new();
-        let mut add = |task, demand| {
-            let tier = self.tasks.source_tier(task, &self.setup);
-            match pending.last_mut() {
-                Some(last) if (last.tier, last.demand) == (tier, demand) => last.count += 1,
-                _ => pending.push(PendingTasks { tier, demand, count: 1 }),
-            }
-        };
-
-        // A request waits for a container and a read for its shard: another node helps neither.
-        let shards = self.extensions.shards();
-        let needs_node = |task: &TaskId| {
-            shards.is_none_or(|store| store.shard_read_by(*task, &self.tasks, &self.keys).is_none())
-                && !self.extensions.is_request(*task, &self.tasks)
-        };
-        // Parked tasks wait at the dispatcher because no node is eligible for them.
-        for id in dispatcher.parked().filter(needs_node) {
-            if let Some(task) = self.tasks.get(id) {
-                add(id, task.attributes.demand);
-            }
-        }
-        dispatcher.central_queue.for_each(&mut |item| add(item.task, item.demand));
-        for queue in self.routes.queues.iter() {
-            queue.for_each(&mut |item| {
-                if needs_node(&item.task) {
-                    add(item.task, item.demand);
-                }
-            });
-        }
-        pending
+        [awaited, plan.awaited].concat()
     }
 }
 
@@ -192,7 +159,10 @@ impl Estimate<'_> {
         self.trial.place_unblocked();
         for (_, pool, existing) in spares {
             if let Some((worker, node)) = existing {
-                if self.fill(&node).is_some() {
+                // The dispatcher has counted the room of a node that it knows.
+                if ledger.node(worker).accepts_work() {
+                    self.trial.fill(node.id);
+                } else if self.fill(&node).is_some() {
                     plan.awaited.push(worker);
                 }
             } else {
@@ -286,11 +256,7 @@ impl Estimate<'_> {
 
         let template = &self.elastic.spec.pools[node.pool].node;
         let spec = NodeSpec { name: Some(node.name.clone()), ..template.clone() };
-        let keys = NodeIndex::keys_of(&node.name, &spec);
-        let selects = |text: &String| NodeIndex::key(text).is_some_and(|key| keys.contains(&key));
-        let tiers = self.cx.setup.tiers.iter();
-        let joins: Vec<_> =
-            tiers.map(|tier| tier.nodes.is_empty() || tier.nodes.iter().any(selects)).collect();
+        let joins = self.routes.tiers_selecting(&node.name, &spec, self.cx.setup);
 
         let mut packing = Packing::new(self.trial.free(node.id), 1);
         let mut task_demand = Size::default();

@@ -7,15 +7,15 @@
 
 use super::Elastic;
 use super::migration::Transfers;
-use crate::ledger::Ledger;
+use crate::ledger::{Ledger, ShardMap};
 use crate::view::ShardMetrics;
 use crate::world::Timer;
 use crate::world::clients::keys::KeyTable;
 use crate::world::clients::source::Tasks;
-use crate::world::control::plane::ControlPlane;
+use crate::world::context::Context;
 use crate::world::extensions::Extensions;
 use crate::world::network::link::Network;
-use crate::world::setup::Setup;
+use crate::world::scheduler::tiers::Routes;
 use crate::world::timeline::Timeline;
 use crate::world::workers::table::Workers;
 use switchyard_base::clock::Time;
@@ -66,6 +66,10 @@ pub(in crate::world) struct ShardStore {
     /// The number of copies, indexed by shard. Invariant: equal to the number of sets in
     /// `shards_by_node` that contain the shard.
     pub copy_counts: Vec<u16>,
+    /// The number of shards with fewer copies than `spec.replicas`.
+    pub(super) under_replicated: u32,
+    /// The time at which a copy last brought `under_replicated` to 0.
+    pub(super) replicated_at: Option<Time>,
     pub(super) lost: Shards,
     /// Copies that the shard map does not name: new ones, and those that were replaced.
     pub unmapped: Vec<(u32, NodeId)>,
@@ -79,6 +83,9 @@ pub(in crate::world) struct ShardStore {
     pub metrics: ShardMetrics,
     /// The task classes whose tasks read a shard.
     readers: Vec<ClassId>,
+    /// Whether only the nodes that all readers may use hold shards. If there is no such node at the
+    /// start, all nodes do.
+    follows_readers: bool,
 }
 
 /// The result of a worker's shard lookup for a task that is about to run.
@@ -99,14 +106,18 @@ impl ShardStore {
     pub fn add_copy(&mut self, node: NodeId, shard: u32) {
         if !self.has_copy(node, shard) {
             self.shards_by_node[node.index()].flip(shard);
-            self.copy_counts[shard as usize] += 1;
+            let count = &mut self.copy_counts[shard as usize];
+            *count += 1;
+            self.under_replicated -= u32::from(*count == self.spec.replicas);
         }
     }
 
     /// Drops a copy of `shard`, which `node` must have.
     pub fn drop_copy(&mut self, node: NodeId, shard: u32) {
         self.shards_by_node[node.index()].flip(shard);
-        self.copy_counts[shard as usize] -= 1;
+        let count = &mut self.copy_counts[shard as usize];
+        self.under_replicated += u32::from(*count == self.spec.replicas);
+        *count -= 1;
     }
 
     /// Returns the nodes that should hold `shard`.
@@ -114,10 +125,23 @@ impl ShardStore {
         self.layout.holders(shard, self.spec.replicas.into())
     }
 
-    /// Returns whether enough members for full replication would remain after removing `nodes` of
-    /// them.
-    pub fn can_spare(&self, nodes: usize) -> bool {
-        self.layout.members().len() >= nodes + usize::from(self.spec.replicas)
+    /// Returns whether `node` may become a member.
+    pub(super) fn may_store(&self, node: NodeId, routes: &Routes, cx: &Context<'_>) -> bool {
+        !self.follows_readers || suits_readers(node, &self.readers, routes, cx)
+    }
+
+    /// Returns whether the shards can do without `nodes`, while the `leaving` ones go too.
+    pub fn can_spare(&self, nodes: &[NodeId], leaving: &[NodeId]) -> bool {
+        let members = self.layout.members();
+        let remaining = members.iter().filter(|it| !nodes.contains(it) && !leaving.contains(it));
+        remaining.count() >= usize::from(self.spec.replicas)
+            || nodes.iter().all(|node| !members.contains(node))
+    }
+
+    /// Returns the time at which all shards had their replicas again. Returns `None` if none ever
+    /// lacked a replica, if one still does, or if one is lost.
+    pub fn replicated_again_at(&self) -> Option<Time> {
+        if self.under_replicated > 0 || self.lost.count() > 0 { None } else { self.replicated_at }
     }
 
     /// Extends the per-node state to the workers that were added since the last call.
@@ -144,12 +168,19 @@ impl ShardStore {
     pub(super) fn new(
         spec: Shared<Data>,
         model: &Model<'_>,
-        control_plane: &mut ControlPlane,
-        workers: &Workers,
-        setup: &Setup,
-        timeline: &mut Timeline,
+        routes: &Routes,
+        cx: &mut Context<'_>,
     ) -> ShardStore {
-        let members = workers.ids().collect();
+        let Context { setup, workers, .. } = *cx;
+        let readers: Vec<_> =
+            spec.read_by.iter().filter_map(|class| setup.class_by_name(class)).collect();
+        let mut members: Vec<_> =
+            workers.ids().filter(|node| suits_readers(*node, &readers, routes, cx)).collect();
+        let follows_readers = !members.is_empty();
+        if !follows_readers {
+            members = workers.ids().collect();
+        }
+
         let mut store = ShardStore {
             layout: ShardLayout::new(
                 spec.partitioner,
@@ -169,7 +200,10 @@ impl ShardStore {
             must_replan_moves: false,
             plan_event: None,
             metrics: ShardMetrics::default(),
-            readers: spec.read_by.iter().filter_map(|class| setup.class_by_name(class)).collect(),
+            under_replicated: spec.shards,
+            replicated_at: None,
+            readers,
+            follows_readers,
             spec,
         };
         store.add_new_workers(workers);
@@ -180,11 +214,17 @@ impl ShardStore {
                 store.add_copy(node, shard);
                 slots.push(node);
             }
+            slots.resize((shard as usize + 1) * usize::from(store.spec.replicas), ShardMap::VACANT);
         }
 
-        control_plane.nodes[0].ledger.init_shards(store.spec.replicas.into(), slots);
-        timeline.set_timer_at(Time::ZERO, Timer::Rebalance);
+        cx.control_plane.nodes[0].ledger.init_shards(store.spec.replicas.into(), slots);
+        cx.timeline.set_timer_at(Time::ZERO, Timer::Rebalance);
         store
+    }
+
+    /// Returns whether `task` reads a shard.
+    pub fn is_read(&self, task: TaskId, tasks: &Tasks) -> bool {
+        tasks.get(task).is_some_and(|task| self.readers.contains(&task.class))
     }
 
     pub(super) fn shard_read_by(&self, id: TaskId, tasks: &Tasks, keys: &KeyTable) -> Option<u32> {
@@ -259,6 +299,12 @@ impl ShardStore {
             );
         }
     }
+}
+
+/// Returns whether every source of the classes `readers` may use `node`.
+fn suits_readers(node: NodeId, readers: &[ClassId], routes: &Routes, cx: &Context<'_>) -> bool {
+    let mut sources = cx.setup.sources.iter().filter(|source| readers.contains(&source.class));
+    sources.all(|source| routes.suits_source(source, node, cx.workers))
 }
 
 // `Extensions` holds the optional parts of a simulation. Its part `Elastic` owns the shard store.

@@ -393,10 +393,13 @@ impl WaitExplainer<'_> {
         let serving =
             self.extensions.serving_nodes(task, self.tasks, self.setup).map(|(_, nodes)| nodes);
 
+        let is_read = self.extensions.shards().is_some_and(|store| store.is_read(task, self.tasks));
+
         let mut cause = Cause::NoWorker;
         for node in candidates {
             let Some(worker) = self.workers.get(node) else { continue };
-            let is_cordoned = serving.is_none() && self.control_plane.ledger().node(node).cordoned;
+            let is_cordoned =
+                serving.is_none() && !is_read && self.control_plane.ledger().node(node).cordoned;
             if !worker.is_healthy()
                 || is_cordoned
                 || self.routes.is_excluded(task, node, self.tasks, self.extensions, self.setup)

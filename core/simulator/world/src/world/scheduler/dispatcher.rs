@@ -11,7 +11,7 @@ use crate::world::containers::orchestrate::Orchestrator;
 use crate::world::scheduler::backlog::Backlogs;
 use crate::world::scheduler::balancers::{BalancerRngs, Balancers};
 use crate::world::scheduler::candidates::Router;
-use crate::world::scheduler::nodes::{Eligibility, NodeTable, UNLIMITED_RESOURCES};
+use crate::world::scheduler::nodes::{NodeTable, UNLIMITED_RESOURCES};
 use crate::world::scheduler::policies::{build_queue, move_queue};
 use crate::world::setup::Setup;
 use std::collections::VecDeque;
@@ -233,19 +233,6 @@ impl Dispatcher {
     /// Returns the resources to reserve for `demand`. CPU is excluded under processor sharing.
     pub fn resources_to_reserve(&self, demand: &Resources) -> Resources {
         self.eligibility(demand).required
-    }
-
-    /// Returns the conditions that a node must meet to take a task with `demand`.
-    #[inline]
-    pub fn eligibility(&self, demand: &Resources) -> Eligibility {
-        let shares_cpu = self.is_late_binding && self.central_queue.shares();
-        let need = if shares_cpu { demand.without_cpu() } else { *demand };
-        Eligibility {
-            required: need,
-            queue_limit: if self.is_late_binding { None } else { self.queue_limit },
-            threads: None,
-            shares_cpu,
-        }
     }
 
     /// Marks the nodes that are eligible for a task with `demand`. Returns whether there is any.

@@ -44,15 +44,24 @@ impl Eligibility {
         Self { queue_limit: None, ..self }
     }
 
+    /// Returns the resources that a task of late binding reserves. A thread needs no core of its own.
+    pub fn reserved(&self) -> Resources {
+        if self.threads.is_some() { self.required.without_cpu() } else { self.required }
+    }
+
     #[inline]
     pub fn admits(&self, node: &NodeState) -> bool {
+        node.up && self.has_room(node)
+    }
+
+    #[inline]
+    pub fn has_room(&self, node: &NodeState) -> bool {
         // A node takes `limit` waiting tasks plus one for each thread or processor (1,000 CPU
         // units).
         let max_tasks = |limit: u32| {
             limit.saturating_add(self.threads.unwrap_or((node.capacity.cpu / 1_000).max(1)))
         };
-        node.up
-            && node.free.fits(&self.required)
+        node.free.fits(&self.required)
             && self.queue_limit.is_none_or(|limit| node.active < max_tasks(limit))
             && (!self.shares_cpu || node.free.cpu > 0)
     }

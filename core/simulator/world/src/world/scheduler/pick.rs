@@ -128,6 +128,12 @@ impl Routing<'_> {
             list.prepare_explanation();
         }
 
+        // Some balancers know only the nodes that are up.
+        if let Some(id) = route.cordoned_holder {
+            let tier_policy = self.routes.groups[route.group].balance(self.setup);
+            let index = tier_policy.unwrap_or(&self.active_policies.policies.balance).index();
+            return Some(Pick { id, balancer_id: id, rule: Rule::Balance(index as u8) });
+        }
         self.pick(control, item, Some(route), sink)
     }
 

@@ -46,6 +46,8 @@ pub(super) struct Route {
     pub is_sole: bool,
     /// Whether no candidate is eligible only because of the queue limit.
     pub are_queues_full: bool,
+    /// The only eligible candidate, if that is a cordoned node which still holds the task's shard.
+    pub cordoned_holder: Option<NodeId>,
     /// The resources that the task reserves on its replica.
     reserved: Resources,
 }
@@ -263,7 +265,9 @@ impl ControlPlane {
 
         let mut suitable = Vec::new();
         let mut is_narrowed = false;
+        let tiers = &routes.groups[route.group];
         let mut has_capacity = false;
+        let mut cordoned_holders = Vec::new();
         for state in table.iter_mut() {
             let (node, _) = candidates
                 .get(state.id.index())
@@ -274,9 +278,31 @@ impl ControlPlane {
                 suitable.push(node);
             }
             is_narrowed |= !is_suitable && !state.removed;
-            has_capacity |= is_suitable && rule.without_limit().admits(state);
+
+            let is_cordoned_holder = is_suitable
+                && !state.up
+                && !state.removed
+                && holders.is_some()
+                && tiers.service.is_none()
+                && dispatcher.liveness[node.index()].is_serving()
+                && !tiers.ejected.contains(&(node, None));
+            if is_cordoned_holder && rule.has_room(state) {
+                cordoned_holders.push((state.active, state.id));
+            }
+
+            let is_serving = is_suitable && state.up || is_cordoned_holder;
+            has_capacity |= is_serving && rule.without_limit().has_room(state);
             state.eligible = is_suitable && rule.admits(state);
             route.has_eligible |= state.eligible;
+        }
+
+        // A drained node serves a shard until it has handed it over, unless another holder can.
+        if !route.has_eligible
+            && let Some((_, id)) = cordoned_holders.into_iter().min()
+        {
+            table[id.index()].eligible = true;
+            route.cordoned_holder = Some(id);
+            route.has_eligible = true;
         }
 
         route.are_queues_full = has_capacity && !route.has_eligible;
@@ -362,32 +388,6 @@ impl Routes {
         !control_plane.dispatcher(control).min_capacity.fits(&item.demand)
             || extensions.is_active() && (self.has_lists || extensions.shards().is_some())
     }
-
-    /// Returns the conditions that a candidate of `group` must meet to take a task with `demand`.
-    #[inline]
-    fn eligibility_in(
-        &self,
-        group: usize,
-        demand: &Resources,
-        active_policies: &ActivePolicies,
-        setup: &Setup,
-    ) -> Eligibility {
-        let group = &self.groups[group];
-        let settings = group.configured_tier.map(|tier| &setup.tiers[tier]);
-        let threads = settings.and_then(|tier| tier.threads);
-        let rule = Eligibility { required: *demand, queue_limit: None, threads, shares_cpu: false };
-        match group.queue {
-            None => {
-                let limit = settings.and_then(|tier| tier.queue_limit);
-                Eligibility { queue_limit: limit.or(active_policies.policies.queue_limit), ..rule }
-            }
-            Some(_) if threads.is_some() => Eligibility { queue_limit: Some(0), ..rule },
-            Some(queue) if self.queues.get(queue).shares() => {
-                Eligibility { required: demand.without_cpu(), shares_cpu: true, ..rule }
-            }
-            Some(_) => rule,
-        }
-    }
 }
 
 impl Routing<'_> {
@@ -427,11 +427,7 @@ impl Routing<'_> {
         let mut route = Route {
             group,
             is_restricted: tiers.service.is_some() || tiers.nodes.is_some(),
-            reserved: match tiers.queue {
-                Some(_) if rule.threads.is_some() => rule.required.without_cpu(),
-                Some(_) => rule.required,
-                None => Resources::default(),
-            },
+            reserved: if tiers.queue.is_some() { rule.reserved() } else { Resources::default() },
             ..Route::default()
         };
         let has_local_limit = rule.queue_limit.is_some() && tiers.queue.is_none();

@@ -180,6 +180,17 @@ impl Routes {
         }
     }
 
+    /// Returns, for each tier, whether it selects a new node with this `name` and `spec`.
+    pub fn tiers_selecting(&self, name: &str, spec: &NodeSpec, setup: &Setup) -> Vec<bool> {
+        let mut selects: Vec<_> = setup.tiers.iter().map(|tier| tier.nodes.is_empty()).collect();
+        for key in NodeIndex::keys_of(name, spec) {
+            for tier in self.tiers_by_selector.get(&key).into_iter().flatten() {
+                selects[usize::from(*tier)] = true;
+            }
+        }
+        selects
+    }
+
     /// Adds a worker that joins during the run to the tiers that select it. Tiers that do not
     /// select it leave a group that gains it.
     pub fn add_to_tiers(
@@ -196,14 +207,9 @@ impl Routes {
         }
 
         let replaced = self.replaced_node;
-        let inherits = |group: usize| replaced.is_some_and(|old| self.groups[group].contains(old));
-        let tiers = setup.tiers.iter().zip(&self.group_of_tier);
-        let mut joins: Vec<_> =
-            tiers.map(|(tier, group)| tier.nodes.is_empty() || inherits(*group)).collect();
-        for key in NodeIndex::keys_of(&workers[node].name, spec) {
-            for tier in self.tiers_by_selector.get(&key).into_iter().flatten() {
-                joins[usize::from(*tier)] = true;
-            }
+        let mut joins = self.tiers_selecting(&workers[node].name, spec, setup);
+        for (joins, group) in joins.iter_mut().zip(&self.group_of_tier) {
+            *joins |= replaced.is_some_and(|old| self.groups[*group].contains(old));
         }
 
         let mut grows: Vec<_> = self.groups.iter().map(|group| group.nodes.is_none()).collect();
@@ -346,13 +352,7 @@ impl Routes {
     }
 
     /// Resolves the tiers' selectors among the initial workers, and groups the tiers.
-    pub fn init_routes(
-        &mut self,
-        model: &Model<'_>,
-        extensions: &Extensions,
-        cx: &mut Context<'_>,
-    ) {
-        let Context { setup, workers, .. } = *cx;
+    pub fn group_tiers(&mut self, model: &Model<'_>, workers: &Workers, setup: &Setup) {
         self.add_group(TierGroup::default());
         self.whole_set(0);
 
@@ -395,7 +395,11 @@ impl Routes {
             });
             self.group_of_tier.push(group);
         }
+    }
 
+    /// Completes the routes, once the endpoints of services and the control nodes exist.
+    pub fn init_routes(&mut self, extensions: &Extensions, cx: &mut Context<'_>) {
+        let has_selectors = cx.setup.tiers.iter().any(|tier| !tier.nodes.is_empty());
         self.group_served_classes(extensions, cx.setup);
         self.has_lists = has_selectors || cx.setup.has_calls || self.groups.len() > 1;
         cx.control_plane.init_data_plane(

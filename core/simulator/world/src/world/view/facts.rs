@@ -151,6 +151,9 @@ impl Facts for World {
             {
                 self.extensions.mean_replicas(service)
             }
+            "data.replicated_at" => {
+                Some(self.extensions.shards()?.replicated_again_at()?.as_secs_f64())
+            }
             "clients.degraded" => self.extensions.degraded_answers().map(|(count, _)| count as f64),
             "clients.degraded_share" => self.extensions.degraded_answers()?.1,
             _ if let Some(path) = name.strip_prefix("layers.") => {

@@ -499,11 +499,7 @@ impl Workers {
     /// hosts.
     pub fn has_capacity(&self, node: NodeId, service_setup: &ServiceSetup, setup: &Setup) -> bool {
         let Worker { attributes, agent, host_server, .. } = &self[node];
-        let used = |name: &String| -> u64 {
-            let services =
-                agent.hosted.iter().map(|hosted| &setup.services[hosted.service.index()]);
-            services.filter_map(|service| service.extended_demand.get(name)).sum()
-        };
+        let used = |name: &String| self.extended_in_use(node, name, setup);
         let capacity =
             |name: &String| attributes.extended_resources.get(name).copied().unwrap_or(0);
         host_server.free.fits(&service_setup.demand)

@@ -16,7 +16,7 @@ use super::census::ContainerCensus;
 use super::pod;
 use crate::world::containers::services::Services;
 use crate::world::context::ReadContext;
-use crate::world::scheduler::dispatcher::{Dispatcher, NodeLiveness};
+use crate::world::scheduler::dispatcher::NodeLiveness;
 use std::collections::BTreeMap;
 use switchyard_algorithms::kube::{
     self, Effect, Filter, Funnel, NodeVerdict, Outcome, PodId, Reason, Scheduler, TemplateId,
@@ -94,7 +94,7 @@ impl<'a> RoundBuilder<'a> {
         let mut builder = Self { services, cx, round, taints, templates, containers };
 
         let reservations = &dispatcher.orchestrator.reservations;
-        let held_by_tasks = held_by_tasks(dispatcher);
+        let held_by_tasks = dispatcher.held_by_tasks();
         for (state, liveness) in included_nodes() {
             let mut node =
                 builder.kube_node(control, state.id, &state.name, &state.capacity, liveness);
@@ -283,21 +283,6 @@ impl PlacementRound {
             Outcome::NotLookedAt => DecisionCandidate::node(node, 0),
         }
     }
-}
-
-/// Returns the resources that tasks, as opposed to containers, hold on each node.
-fn held_by_tasks(dispatcher: &Dispatcher) -> Vec<Resources> {
-    let mut by_tasks = Vec::new();
-    for state in dispatcher.nodes.iter() {
-        let mut used = state.capacity;
-        // `reserve` subtracts.
-        used.reserve(&state.free);
-        by_tasks.push(used);
-    }
-    for (node, demand) in dispatcher.orchestrator.reservations.values() {
-        by_tasks[node.index()].reserve(demand);
-    }
-    by_tasks
 }
 
 /// Reduces a node's `rejections` to one verdict: `Down` if it is unreachable, and otherwise that of

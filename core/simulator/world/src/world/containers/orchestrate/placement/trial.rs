@@ -1,7 +1,7 @@
 //! Trial runs of the scheduler, by which the cluster autoscaler learns what would happen if nodes
 //! were added or drained. A trial changes only its own model of the cluster.
 
-use super::{ContainerCensus, RoundBuilder, pod};
+use super::{ContainerCensus, PlacementRound, RoundBuilder, pod};
 use crate::ledger::ContainerRecord;
 use crate::view::ContainerStatus;
 use crate::world::containers::services::{ServiceSetup, Services};
@@ -9,7 +9,7 @@ use crate::world::context::ReadContext;
 use crate::world::setup::node_capacity;
 use crate::world::workers::worker::NodeAttributes;
 use switchyard_algorithms::kube::{self, Filter, Scheduler, TemplateId, WhenUnsatisfiable};
-use switchyard_base::ids::{NodeId, ReplicaId, ServiceId};
+use switchyard_base::ids::{NodeId, ReplicaId, Resources, ServiceId};
 use switchyard_base::order::{sort_by_key, unsigned_key};
 use switchyard_policies::scale::expander::Size;
 use switchyard_scenario::{NodeSpec, Pool};
@@ -23,6 +23,10 @@ pub(in crate::world) struct Trial<'a> {
     pending: Vec<PendingContainers<'a>>,
     /// The node of each nominee, and of each pending container that the trial has placed.
     placements: Vec<kube::NodeId>,
+    /// The world's ID of each existing node, indexed by its ID in `scheduler`.
+    nodes: Vec<NodeId>,
+    /// The node and the demand of each container that the trial has put on an existing node.
+    pub added_demands: Vec<(NodeId, Resources)>,
 }
 
 /// A group of identical containers that need a node.
@@ -284,7 +288,8 @@ impl<'a> Trial<'a> {
                 _ => pending.push(PendingContainers { service, template, count: 1 }),
             }
         }
-        Self { scheduler: builder.round.scheduler, daemons, pending, placements }
+        let PlacementRound { scheduler, nodes, .. } = builder.round;
+        Self { scheduler, daemons, pending, placements, nodes, added_demands: Vec::new() }
     }
 
     fn node(&self, node: kube::NodeId) -> &kube::Node {
@@ -297,6 +302,9 @@ impl<'a> Trial<'a> {
         self.scheduler.bind(group.template, node, 0).expect("the container fits");
         group.count -= 1;
         self.placements.push(node);
+        if let Some(node) = self.nodes.get(node.0 as usize) {
+            self.added_demands.push((*node, group.service.demand));
+        }
     }
 }
 
