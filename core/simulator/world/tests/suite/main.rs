@@ -28,6 +28,7 @@ mod membership;
 mod work_prediction;
 mod multiprogramming;
 mod parts;
+mod placement;
 mod preemption;
 mod probes;
 mod random_services;

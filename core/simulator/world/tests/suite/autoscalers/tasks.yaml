@@ -1,20 +1,23 @@
-# A long task holds 2 of the 8 cores of the pool's node, which retires after about 11 minutes. The
-# short task arrives 5 s before an iteration.
+# A long task holds 2 of the 8 cores of the pool's node, which retires after about 12 minutes,
+# because the task would then fit on the base. The short task does not, and arrives 5 s before an
+# iteration.
 base:
   version: 1
   until: 3h
-  nodes: [{name: base, cpu: 1}]
+  nodes: [{name: base, cpu: 2}]
   policies: {binding: late}
   workload:
-    - {class: long, tasks: [{work: 2h, cpu: 2}]}
-    - {class: short, tasks: [{work: 10s, cpu: 2, arrival: 1795s}]}
+    - {class: long, tasks: [{work: 2m, cpu: 2}, {work: 2h, cpu: 2}]}
+    - {class: short, tasks: [{work: 10s, cpu: 4, arrival: 1795s}]}
   autoscale: {pools: [{name: p, node: {cpu: 8}, max: 1, startup: 1m}]}
 
 examples:
   a retiring node returns for a task, and leaves in the end:
     expect: &returns {classes.short.wait.max: 5, pools.added: 1, pools.nodes: 0}
   a retiring node returns under early binding:
-    set: {policies.binding: early}
+    set:
+      policies.binding: early
+      script: [{at: 0s, drain: base}, {at: 2m, uncordon: base}]
     expect: *returns
   a full pool does not wait for the timeout of the drain:
     set: {workload.1.tasks.0.arrival: 895s}
@@ -34,7 +37,7 @@ examples:
   a retiring node returns for a container:
     set:
       until: 1000s
-      services: [{name: web, replicas: 0, requests: {cpu: 2}}]
+      services: [{name: web, replicas: 0, requests: {cpu: 4}}]
       script: [{at: 895s, scale: {service: web, replicas: 1}}]
     expect: {services.web.ready: 1, pools.added: 1}
   a long task does not keep other nodes from leaving:
@@ -43,7 +46,7 @@ examples:
   no node is bought outside the tier of a task:
     set:
       policies.binding: early
-      workload: [{class: db, nodes: [base], binding: late, tasks: [{work: 2h}, {work: 1s}]}]
+      workload: [{class: db, nodes: [base], binding: late, tasks: [{work: 2h, cpu: 2}, {work: 1s}]}]
     expect: {pools.added: 0}
   a node is bought only once for a task behind a blocked one:
     set:

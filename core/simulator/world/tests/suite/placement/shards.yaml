@@ -1,0 +1,49 @@
+# One read arrives each second for 100 s, and takes 10 ms. Copying a shard takes 10 s.
+base:
+  version: 1
+  until: 5m
+  nodes: [{name: web, count: 3}, {name: db, count: 3}]
+  workload:
+    - {class: reads, arrivals: {deterministic: {every: 1s}}, start: 500ms, end: 100s,
+       service: 10ms, keys: {count: 1000}}
+  data: {shards: 30, size: 10, rate: 1, read_by: [reads]}
+
+examples:
+  shards lie in the tier of their readers:
+    set: {workload.0.nodes: [db]}
+    expect: &served {tasks.waiting: 0, all.wait.max: 0}
+  a node that joins outside the tier gets no shard:
+    set: {workload.0.nodes: [db], script: [{at: 5s, add_node: {name: other}}]}
+    expect: {tasks.waiting: 0, data.moved: 0}
+  a tier with too few nodes leaves shards under-replicated:
+    set: {workload.0.nodes: [db], data.replicas: 4}
+    expect: {tasks.waiting: 0, data.under_replicated: 30}
+  a node that is too small for a read gets no shard:
+    set: {nodes.0.cpu: 0.5, workload.0.cpu: 1}
+    expect: *served
+
+  a drained node serves its shards until it has handed them over:
+    set: {script: [{at: 5s, drain: db1}]}
+    expect: *served
+  two drained holders serve their shards:
+    set: {workload.0.nodes: [db], data.replicas: 2, script: [{at: 5s, drain: db1}, {at: 5s, drain: db2}]}
+    expect: *served
+  a drained node serves under a balancer that hashes over the nodes that are up:
+    set: {policies: {balance: maglev}, script: [{at: 5s, drain: db1}]}
+    expect: *served
+  a drained node serves calls:
+    set:
+      workload:
+        - {class: front, nodes: [web], arrivals: {deterministic: {every: 1s}}, end: 100s,
+           service: 10ms, calls: [{class: reads}]}
+        - {class: reads, nodes: [db], service: 10ms, keys: {count: 1000}}
+      script: [{at: 5s, drain: db1}]
+    expect: {clients.success: 1, data.lost: 0}
+
+  # The round at 6 s starts three copies, one after another.
+  the time of the last repairing copy is reported:
+    set:
+      nodes: [{name: db, count: 2}]
+      data: {shards: 3, size: 10, rate: 1, replicas: 2}
+      script: [{at: 5500ms, remove_node: db1}, {at: 5500ms, add_node: {name: new}}]
+    expect: {data.replicated_at: 36}
