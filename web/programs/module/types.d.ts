@@ -719,8 +719,8 @@ export interface BatchQueue {
   /** Name of the parent queue, which must be listed earlier. Default: a top-level queue. */
   parent?: string | null;
   /**
-   * Weight: sibling queues divide their parent's guaranteed share, or the whole cluster, in proportion
-   * to it. Default 1.
+   * Weight: sibling queues divide their parent's guaranteed share, or all that other work leaves to
+   * jobs, in proportion to it. A queue of weight 0 only borrows idle capacity. Default 1.
    */
   weight?: number;
 }
@@ -729,7 +729,7 @@ export interface BatchQueue {
 export interface BatchQueueView {
   /** The number of ancestors in the queue hierarchy. */
   depth: number;
-  /** The share that the queue is guaranteed. */
+  /** The share of the CPU that the queue is guaranteed. It shrinks while other work holds some. */
   guaranteed: number;
   /** The name of the queue. */
   name: string;
@@ -1833,7 +1833,7 @@ export interface Data {
   rate: number;
   /**
    * Classes whose tasks read the shard of their key, and so run only on nodes that hold it; needs
-   * early binding.
+   * early binding. Shards lie only on nodes that all of these classes may use.
    */
   read_by?: string[];
   /** Replication factor: the number of nodes that hold each shard. Default 1. */
@@ -4115,7 +4115,8 @@ export interface NodeScaling {
   expander?: Expander;
   /**
    * Scale-down threshold, from 0 to 1: a node is unneeded while less than this share of it is
-   * requested and its containers fit elsewhere. Default 0.5.
+   * requested and its containers and tasks fit elsewhere. On a node with GPUs, only they count. With
+   * 0, only nodes that run nothing but daemons are unneeded. Default 0.5.
    */
   threshold?: number;
   /** Time for which a node must be unneeded before it is drained. Default 10 minutes. */
@@ -4946,6 +4947,11 @@ export interface Progress {
    * it had restarted.
    */
   renewals: number;
+  /**
+   * The time at which all shards had their replicas again. It is absent if none ever lacked a replica,
+   * if one still does, or if one is lost.
+   */
+  shards_replicated_at?: Seconds | null;
   /** The overdue changes: at most one each for containers, requests and the membership. */
   stuck_changes?: StuckChange[];
   /**
@@ -6012,7 +6018,10 @@ export interface Scenario {
    * except 1 ms with a replicated control plane.
    */
   network?: Network;
-  /** Worker nodes. The list may be empty only with a replicated control plane and no workload. */
+  /**
+   * Worker nodes. The list may be empty only with a node pool, or with a replicated control plane and
+   * no workload.
+   */
   nodes: NodeSpec[];
   /**
    * Free-form notes, such as the header of an imported file; they do not affect the run. Default:
