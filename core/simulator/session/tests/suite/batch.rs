@@ -82,7 +82,7 @@ fn invalid_batch_scenario_is_rejected_with_the_path() {
         ("team-queues", "batch.jobs.0.stages.0.checkpoint.every", "0"),
         ("team-queues", "batch.queues.2.parent", "speech"),
         ("team-queues", "batch.queues.1.name", "production"),
-        ("team-queues", "batch.queues.0.weight", "0"),
+        ("team-queues", "batch.queues.0.weight", "2000000"),
     ] {
         let error = builtin::scenario(key).unwrap().with(&[(path, value)]).unwrap_err();
         assert_eq!(error.path, path, "{error}");

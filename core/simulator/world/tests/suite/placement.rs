@@ -1,4 +1,4 @@
-//! Tests of where work may run, when node pools, batch jobs, services, shards, tiers and drains meet.
+//! Tests of where work may run when pools, batch jobs, services, shards, tiers and drains meet.
 
 #[cfg(not(target_arch = "wasm32"))]
 mod generator;

@@ -183,10 +183,21 @@ fn leaf_queues(scenario: &mut Value) -> &mut [Value] {
     &mut queues[parent_count..]
 }
 
-/// Requires each job that is done within 150 s under one listing to start under the other.
+/// Requires each job that is done within 150 s under one listing to start under the other. A job
+/// that exceeds its `max` on the fixed nodes is exempt: it can start only while a pool has a node,
+/// and pools do not grow for jobs.
 fn compare_listings(scenario: &Value, relisted: &Value) -> Result<(), String> {
     let views = [scenario, relisted].map(|it| run(it).view().metrics.batch.clone().unwrap());
-    for (one, other) in views[0].jobs.iter().zip(&views[1].jobs) {
+    let nodes = scenario["nodes"].as_array().unwrap();
+    let cores: f64 = nodes.iter().map(|node| node["cpu"].as_f64().unwrap()).sum();
+    let max = scenario["batch"]["queues"][0]["max"].as_f64().unwrap_or(1.0);
+
+    for (index, (one, other)) in views[0].jobs.iter().zip(&views[1].jobs).enumerate() {
+        let stage = &scenario["batch"]["jobs"][index]["stages"][0];
+        let [gang, cpu] = ["gang", "cpu"].map(|key| stage[key].as_f64().unwrap_or(1.0));
+        if gang * cpu > max * cores {
+            continue;
+        }
         for (quick, slow) in [(one, other), (other, one)] {
             let is_starved = quick.turnaround.is_some_and(|time| time < 150.0) && slow.wait > 550.0;
             require(!is_starved, format!("{} starves under one listing", slow.name), scenario)?;
