@@ -85,8 +85,8 @@ fn an_imported_scenario_reads_back_as_it_was_written() {
     let error = scenario.with(&[("nodes.0.cpu", "1")]).unwrap_err();
     assert_eq!(
         error.to_string(),
-        "workload.0.tasks.0.cpu: no node can ever hold 8: the largest has 1; a task runs on one node, \
-         so use a larger node, or split the task into a gang under batch.jobs"
+        "workload.0.tasks.0.cpu: no node can ever hold 8: the largest has 1; a task runs on one \
+         node, so use a larger node, or split the task into a gang under batch.jobs"
     );
 }
 

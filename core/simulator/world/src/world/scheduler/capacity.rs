@@ -6,7 +6,7 @@
 //! | a task of a job | all that are up | the same |
 //! | a new container | as kube-scheduler's filters decide | the same, and extended resources |
 //! | a shard | those that all of its readers may use | unlimited |
-//! | a read or a request | those of its tier that hold its shard or container, even if cordoned | as for a task |
+//! | a read or a request | its holders in its tier, even if cordoned | as for a task |
 //!
 //! A node is up unless it is removed, believed to be down, ejected, a spare or cordoned. The
 //! schedulers ask their [`Dispatcher`], whose table follows every assignment. The node autoscaler

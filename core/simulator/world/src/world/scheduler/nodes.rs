@@ -44,7 +44,7 @@ impl Eligibility {
         Self { queue_limit: None, ..self }
     }
 
-    /// Returns the resources that a task of late binding reserves. A thread needs no core of its own.
+    /// Returns the resources that a task of late binding reserves. A thread reserves no core.
     pub fn reserved(&self) -> Resources {
         if self.threads.is_some() { self.required.without_cpu() } else { self.required }
     }
