@@ -83,6 +83,7 @@ impl World {
         sink: &mut AnySink<'_>,
     ) {
         let store = self.extensions.expect_shards_mut();
+        store.proposed.retain(|(.., at)| self.timeline.now.since(*at) <= REBALANCE_INTERVAL);
         let unmapped = std::mem::take(&mut store.unmapped);
         if unmapped.is_empty() {
             return;
@@ -103,6 +104,7 @@ impl World {
 
             let can_drop = holders.iter().all(|holder| store.has_copy(*holder, shard))
                 && !reads.contains(&(shard, node))
+                && store.proposed.iter().all(|&(other, to, _)| (other, to) != (shard, node))
                 && !store.transfers.iter().any(|transfers| {
                     transfers
                         .incoming
@@ -142,6 +144,9 @@ impl World {
         if let Some(from) = from
             && target_replicas.contains(&to)
         {
+            if self.control_plane.is_replicated() {
+                self.extensions.expect_shards_mut().proposed.push((shard, to, self.timeline.now));
+            }
             let change =
                 ContainerCommand::MoveShard { shard, from, to, boot: self.workers[to].boot_count };
             self.propose(

@@ -73,6 +73,9 @@ pub(in crate::world) struct ShardStore {
     pub(super) lost: Shards,
     /// Copies that the shard map does not name: new ones, and those that were replaced.
     pub unmapped: Vec<(u32, NodeId)>,
+    /// The copies that were lately proposed to a replicated ledger, each with the time. They are
+    /// kept, because the shard map may be about to name them.
+    pub(super) proposed: Vec<(u32, NodeId, Time)>,
     /// Each shard with a node that has sent a read of it back since the last round of rebalancing.
     pub misdirected_reads: Vec<(u32, NodeId)>,
     /// Whether moves must be replanned because copies may be missing, although the members are
@@ -196,6 +199,7 @@ impl ShardStore {
             copy_counts: vec![0; spec.shards as usize],
             lost: Shards::default(),
             unmapped: Vec::new(),
+            proposed: Vec::new(),
             misdirected_reads: Vec::new(),
             must_replan_moves: false,
             plan_event: None,

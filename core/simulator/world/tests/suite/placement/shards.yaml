@@ -39,6 +39,17 @@ examples:
         - {class: reads, nodes: [db], service: 10ms, keys: {count: 1000}}
       script: [{at: 5s, drain: db1}]
     expect: {clients.success: 1, data.lost: 0}
+  # The first copies arrive at 26 s, in the round that plans again for the added node.
+  a copy stays while its entry in the shard map awaits the commit:
+    set:
+      until: 1m
+      control: raft
+      nodes: [{name: db, count: 4}]
+      data: {shards: 6, size: 4, rate: 1, partitioner: modulo, read_by: [reads]}
+      workload.0.arrivals.deterministic.every: 100ms
+      workload.0.start: 20s
+      script: [{at: 21s, drain: db1}, {at: 21s, drain: db2}, {at: 25s, add_node: {name: new}}]
+    expect: {data.misdirected: 0}
 
   # The round at 6 s starts three copies, one after another.
   the time of the last repairing copy is reported:
