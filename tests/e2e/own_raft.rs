@@ -17,6 +17,8 @@ const CORRECT: &str = include_str!("../../core/checkers/laboratory/tests/nodes/c
 /// The exercise whose follower always truncates its log, and the statement that does so.
 const TRUNCATING: &str = include_str!("../../static/own-raft/bugs/4.js");
 const TRUNCATION: &str = "node.log = node.log.slice(0, request.prevLogIndex);";
+/// A bug of stage 1 that the first 300 walks do not reach.
+const RARE_BUG: &str = "node.term += node.term === 18 && node.id === 'n5' ? -1 : 1;";
 
 async fn open(page: &Page, fragment: &str) -> Result<()> {
     page.load(&format!("play/#{fragment}")).await?;
@@ -192,6 +194,43 @@ async fn a_free_run_survives_a_crash_and_a_cut_and_can_be_rewound() -> Result<()
 
         page.press(&[Key::Home]).await?;
         page.wait_for_js("no faults", "!one('[data-health=crashed], [data-cut=both]')").await
+    })
+    .await
+}
+
+#[tokio::test]
+#[ignore = "with --all"]
+async fn a_bug_that_is_found_after_a_provisional_pass_is_announced_on_the_next_stage() -> Result<()>
+{
+    with_page("own_raft_provisional", async |page| {
+        open(page, "raft=1").await?;
+        page.fill("script", &CORRECT.edited("node.term += 1;", RARE_BUG)).await?;
+        page.click("raft-test").await?;
+        expect_verdict(page, "provisional").await?;
+        page.click("raft-next").await?;
+        page.expect_text("raft-test", &["stage 2"]).await?;
+
+        page.expect_text("raft-late", &["A later run of stage 1 has found a bug."]).await?;
+        page.wait_for_js("a failed stage", "one('#raft-stage-1.broken')").await?;
+        check_with_axe(page, "a late failure").await?;
+        page.click("raft-show-late").await?;
+        expect_mark(page, RARE_BUG).await?;
+        page.expect_text("raft-test", &["stage 1"]).await.map(drop)
+    })
+    .await
+}
+
+#[tokio::test]
+async fn an_exception_shows_its_output_its_state_and_its_cause() -> Result<()> {
+    with_page("own_raft_exception", async |page| {
+        open(page, "raft=2").await?;
+        let source = CORRECT
+            .edited("[from] = node.matchIndex[from] + 1;", "[from] = node.matchIndex[from];")
+            .edited("[peer] - 1;", "[peer] - 1; console.log('probe', prevLogIndex);");
+        page.fill("script", &source).await?;
+        page.click("raft-test").await?;
+        page.expect_text("raft-verdict", &["TypeError", "set its nextIndex"]).await?;
+        page.expect_text("raft-fields", &["probe -1", "votedFor", "node.log[-2]"]).await.map(drop)
     })
     .await
 }

@@ -6,9 +6,6 @@
 use serde_json::{Value, json};
 use switchyard_base::rng::Rng;
 
-/// GRAPH PLANNERS: whether the relation about later work also covers `heft` and `cpop`.
-pub const PLANS_RESPECT_ARRIVALS: bool = false;
-
 pub struct Generator {
     rng: Rng,
     pub scenario: Value,
@@ -53,11 +50,10 @@ impl Generator {
 
     /// Draws a mixture of everything. Returns whether the scenario has a central queue, which
     /// allows jobs and graphs, and rules out tiers and shards.
-    pub fn add_mixture(&mut self, has_planners: bool) -> bool {
+    pub fn add_mixture(&mut self) -> bool {
         let is_central = !self.one_in(3);
         if is_central {
-            let placers = ["first_fit", "best_fit", "heft", "cpop"];
-            let placer = self.choose(&placers[..if has_planners { 4 } else { 2 }]);
+            let placer = self.choose(&["first_fit", "best_fit", "heft", "cpop"]);
             self.scenario["policies"] = json!({"binding": "late", "place": placer});
             let graph = self.graph("graph", 0);
             self.push("workload", graph);

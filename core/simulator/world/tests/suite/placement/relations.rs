@@ -3,7 +3,7 @@
 //!
 //! Each relation checks 100 seeds, or 10,000 in a full run. `SEEDS=17..18` selects others.
 
-use super::generator::{Generator, PLANS_RESPECT_ARRIVALS, name, seconds};
+use super::generator::{Generator, name, seconds};
 use serde_json::{Value, json};
 use switchyard_base::clock::Time;
 use switchyard_base::ids::TaskId;
@@ -15,7 +15,7 @@ use switchyard_world::world::World;
 fn shifting_all_arrivals_by_a_millisecond_keeps_the_bill() {
     check_seeds(|seed| {
         let mut generator = Generator::new(seed, 300);
-        generator.add_mixture(true);
+        generator.add_mixture();
         generator.add_pool();
         let scenario = generator.scenario;
         let mut shifted = scenario.clone();
@@ -51,7 +51,7 @@ fn relisting_nodes_and_queues_starves_no_job() {
 fn work_that_arrives_after_a_task_has_ended_does_not_change_it() {
     check_seeds(|seed| {
         let mut generator = Generator::new(seed, 150);
-        let is_central = generator.add_mixture(PLANS_RESPECT_ARRIVALS);
+        let is_central = generator.add_mixture();
         if generator.one_in(2) {
             generator.add_pool();
         }
