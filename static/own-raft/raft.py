@@ -90,7 +90,7 @@ def _answer(request: str) -> str:
     try:
         with contextlib.redirect_stdout(printed):
             _HANDLERS[handler](node, *arguments)
-    except Exception as error:
+    except (Exception, SystemExit) as error:
         return _describe(_explain(error, [node, *arguments]), _own_lines(error), node, printed)
 
     try:
@@ -108,7 +108,8 @@ def _answer(request: str) -> str:
 
 def _describe(reason: str, lines: list[int], node: Node, printed: io.StringIO) -> str:
     """Returns the answer for a handler that has failed on the first of `lines`."""
-    error: dict[str, Any] = {"error": reason, "console": printed.getvalue().splitlines()[:100]}
+    output = printed.getvalue().encode(errors="replace").decode()
+    error: dict[str, Any] = {"error": reason, "console": output.splitlines()[-100:]}
     if lines:
         error.update(line=lines[0], callers=lines[1:])
     with contextlib.suppress(TypeError, ValueError):
@@ -116,7 +117,7 @@ def _describe(reason: str, lines: list[int], node: Node, printed: io.StringIO) -
     return _encode(error)
 
 
-def _explain(error: Exception, values: list[Any]) -> str:
+def _explain(error: BaseException, values: list[Any]) -> str:
     """Describes an exception. For a missing key, it suggests a similar one of `values`."""
     reason = f"{type(error).__name__}: {error}"
     if not isinstance(error, KeyError) or not error.args:
@@ -131,7 +132,7 @@ def _is_own_code(filename: str, line: int) -> bool:
     return filename == __file__ and line < send.__code__.co_firstlineno
 
 
-def _own_lines(error: Exception) -> list[int]:
+def _own_lines(error: BaseException) -> list[int]:
     """Returns the lines of your own code that were running, the innermost first."""
     frames = [(frame.filename, frame.lineno or 0) for frame in traceback.extract_tb(error.__traceback__)]
     return [line for filename, line in reversed(frames) if _is_own_code(filename, line)]
@@ -160,7 +161,7 @@ def _find_invalid_line(request: str) -> list[int]:
 
     sys.settrace(on_event)
     try:
-        with contextlib.redirect_stdout(io.StringIO()):
+        with contextlib.redirect_stdout(io.StringIO()), contextlib.suppress(Exception):
             _HANDLERS[handler](node, *arguments)
     finally:
         sys.settrace(None)

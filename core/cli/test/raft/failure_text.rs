@@ -116,12 +116,14 @@ fn describe_steps(failure: &Failure) -> String {
     }
 
     for start in run.starts.iter().filter(|start| !start.console.is_empty()) {
-        text += &describe_step(0, start);
+        text += &describe_step(0, start, ITEMS_MAX);
     }
     let omitted = STEPS_PER_END..count.saturating_sub(STEPS_PER_END);
     for (position, step) in run.steps.iter().enumerate() {
         if !omitted.contains(&position) {
-            text += &describe_step(position + 1, step);
+            // The lines that were printed just before an error are the ones that explain it.
+            let lines_max = if position + 1 == count { usize::MAX } else { ITEMS_MAX };
+            text += &describe_step(position + 1, step, lines_max);
         } else if position == omitted.start {
             text += &format!("        ({} not listed)\n", count_with_noun(omitted.len(), "step"));
         }
@@ -129,18 +131,18 @@ fn describe_steps(failure: &Failure) -> String {
     text
 }
 
-fn describe_step(number: usize, event: &Event) -> String {
+fn describe_step(number: usize, event: &Event, lines_max: usize) -> String {
     let mut text = format!("  {number:>4}  {}", one_line(&event.summary.en));
     if let Some(microseconds) = event.time {
         text += &format!(" (at {} ms)", microseconds / 1_000);
     }
     text += "\n";
 
-    for line in event.console.iter().take(ITEMS_MAX) {
+    for line in event.console.iter().take(lines_max) {
         text += &format!("          console: {}\n", one_line(line));
     }
-    if event.console.len() > ITEMS_MAX {
-        let rest = count_with_noun(event.console.len() - ITEMS_MAX, "more line");
+    if event.console.len() > lines_max {
+        let rest = count_with_noun(event.console.len() - lines_max, "more line");
         text += &format!("          ({rest})\n");
     }
     text

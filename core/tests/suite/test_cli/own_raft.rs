@@ -157,14 +157,14 @@ fn a_rule_of_speed_is_named_as_such_and_can_be_left_out() {
     let folder = Folder::new();
     let step_down = "  node.role = \"follower\";\n}";
     let source = edit(CORRECT, step_down, &format!("  restartElectionTimer();\n{step_down}"));
-    let mut command = folder.raft_command("raft.js", &source, "raft-1 --walks 60");
+    let mut command = folder.raft_command("raft.js", &source, "raft-2 --walks 30");
     assert_output(&mut command, 1, &["reset its election timer", "only costs time"]);
-    let mut command = folder.raft_command("raft.js", &source, "raft-1 --walks 60 --no-speed-rules");
+    let mut command = folder.raft_command("raft.js", &source, "raft-2 --walks 30 --no-speed-rules");
     assert_output(&mut command, 0, &["and none of speed"]);
 
-    assert_output(&mut folder.command("grade raft-1 raft.js --walks 5"), 3, &["0/1"]);
-    let mut command = folder.command("grade raft-1 raft.js --walks 5 --no-speed-rules");
-    assert_output(&mut command, 0, &["1/1"]);
+    assert_output(&mut folder.command("grade raft-2 raft.js --walks 30"), 3, &["1/2"]);
+    let mut command = folder.command("grade raft-2 raft.js --walks 30 --no-speed-rules");
+    assert_output(&mut command, 0, &["2/2"]);
 }
 
 #[test]

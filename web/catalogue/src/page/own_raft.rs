@@ -59,6 +59,9 @@ texts! {
     OwnRaftSearchGoesOn: "You can go on. You will be told if a later run finds a bug.", "你可以继续。后面的运行如果发现缺陷，会告诉你。";
     OwnRaftSafetySearch: "The search for a worse bug goes on.", "还在继续寻找更严重的缺陷。";
     OwnRaftLateBug: "A later run of stage {0} has found a bug.", "第 {0} 阶段后面的一次运行发现了缺陷。";
+    OwnRaftLateProblem: "The test of stage {0} could not be finished.", "第 {0} 阶段的测试没能完成。";
+    OwnRaftShowReason: "Show why", "查看原因";
+    OwnRaftSearchDropped: "The unfinished test has stopped. Test that code again for a full verdict.", "未完成的测试已停止。要得到最终结论，请重新测试那份代码。";
     OwnRaftLateWalk: "The first runs passed, but run {0} has found this bug.", "前面的运行都通过了，但第 {0} 次运行发现了这个缺陷。";
     OwnRaftPassDetail: "Your nodes broke no rule in {0} random runs with {1} events. That is good evidence, but no proof.", "在 {0} 次随机运行、共 {1} 个事件中，你的节点没有违反任何规则。这是有力的证据，但不是证明。";
     OwnRaftNextStage: "Go to stage {0}", "进入第 {0} 阶段";

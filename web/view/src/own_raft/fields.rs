@@ -1,4 +1,4 @@
-//! The table of one step: its cause, the fields that it changed, and its effects.
+//! The table of one step: its cause, its output, the fields that it changed, and its effects.
 //!
 //! The JSON of a run is only cut and respaced, and never parsed, so that any text from a link can
 //! be shown.
@@ -55,6 +55,9 @@ pub fn field_rows(
         Cause::Command(command) => add("onCommand", &command.to_string(), false),
         Cause::Start | Cause::Restart | Cause::Report => {}
     }
+    for line in event.console.iter().take(ROWS_MAX) {
+        add("console.log", line, false);
+    }
 
     let previous = step.checked_sub(1).and_then(|step| run.last_event(node, step));
     let old_fields = previous.map_or_else(Vec::new, |event| split_fields(&event.json));
@@ -76,9 +79,6 @@ pub fn field_rows(
         }
     }
 
-    for line in event.console.iter().take(ROWS_MAX) {
-        add("console.log", line, false);
-    }
     if let Some(saved) = &event.saved {
         add("save", &respace(saved), false);
     }

@@ -1,6 +1,6 @@
 // Finds a bracket without a partner. The parser notices it only much later, often at the end of the
 // file, but the indentation shows where the author meant a block to end.
-import { lastLine, lineText } from "./lines.js";
+import { findLine, lastLine, lineText } from "./lines.js";
 
 const CLOSERS = { "(": ")", "[": "]", "{": "}" };
 /** A label may stand at the level of its `switch`. */
@@ -8,6 +8,9 @@ const LABEL = /^\s*(case\b|default\s*:)/;
 
 /** Returns the kind of error, the bracket and its line, unless the file's brackets are balanced. */
 export function findUnpairedBracket() {
+  // The brackets of a regular expression need not pair.
+  if (findLine(/[(,=:]\s*\/[^/*]/, 1) !== undefined) return undefined;
+
   /** @type {{ bracket: string, line: number, indent: number }[]} */
   const open = [];
   /** The first places at which the indentation suggests that a closing or an opening brace is missing. */

@@ -7,6 +7,8 @@ const { getPrototypeOf, keys } = Object;
 const OBJECT_PROTOTYPE = Object.prototype;
 const ARRAY_PROTOTYPE = Array.prototype;
 const DEPTH_MAX = 32;
+/** The deepest nesting of a value in `frozenParts`. A log has two levels. */
+export const FROZEN_LEVELS_MAX = 2;
 const NUMBER_FIELDS = [
   "term", "command", "commitIndex", "lastLogIndex", "lastLogTerm", "prevLogIndex", "prevLogTerm", "leaderCommit",
   "index", "matchIndex", "n1", "n2", "n3", "n4", "n5",
@@ -76,7 +78,7 @@ export function writeField(value) {
  * @type {(value: any, depth: number) => string}
  */
 function write(value, depth) {
-  if (typeof value === "object" && value !== null && depth < DEPTH_MAX && !isSuspect) {
+  if (typeof value === "object" && value !== null && depth < DEPTH_MAX - FROZEN_LEVELS_MAX && !isSuspect) {
     const prototype = getPrototypeOf(value);
     if (prototype === ARRAY_PROTOTYPE) {
       const length = value.length;

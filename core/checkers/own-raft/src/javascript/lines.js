@@ -1,6 +1,7 @@
 // The lines of the student's file, for error messages and traces.
 
 export const COMMENT_OR_STRING = /\/\/.*|\/\*[^]*?\*\/|"(?:\\.|[^"\\\n])*"|'(?:\\.|[^'\\\n])*'/g;
+const TEXT = new RegExp(`${COMMENT_OR_STRING.source}|${/`(?:\\[^]|[^`\\])*`/.source}`, "g");
 // A brace after one of these begins an object, not a block.
 const BEFORE_OBJECT = /(?:[(,=:[?|&.]|\breturn)\s*$/;
 
@@ -21,7 +22,7 @@ let statementLines = [];
 /** Prepares the other functions of this module for `source`. @param {string} source */
 export function indexLines(source) {
   sourceLines = source.split("\n");
-  codeLines = source.trimEnd().replace(COMMENT_OR_STRING, (text) => text.replace(/.+/g, " ")).split("\n");
+  codeLines = source.trimEnd().replace(TEXT, blankOut).split("\n");
   statementLines = [];
 
   // For each open bracket, the first line of its statement, or undefined if it opens a block.
@@ -39,14 +40,15 @@ export function indexLines(source) {
   }
 }
 
+/** Returns the line breaks of a comment or a string, and the code in a template's placeholders. @param {string} text */
+function blankOut(text) {
+  if (text[0] !== "`") return text.replace(/.+/g, " ");
+  return text.replace(/\$\{([^{}]*)\}|./g, (_, code) => code?.replace(COMMENT_OR_STRING, " ") ?? " ");
+}
+
 /** Returns the code on a line. @param {Line} line */
 export function lineText(line) {
   return codeLines[/** @type {number} */ (line) - 1] ?? "";
-}
-
-/** Returns the file without its comments and strings. */
-export function wholeCode() {
-  return codeLines.join("\n");
 }
 
 /** Returns the number of the file's last line. */

@@ -7,7 +7,7 @@ import { codeError, explain, refuse, student } from "./errors.js";
 import { explainAssignment, explainBuiltInWrite, explainFrozenWrite, freezeAll, isStateless } from "./globals.js";
 import { abandonHandler, hostFunctions, limits, remainsOfHandler, runHandler, serialiseNode } from "./host.js";
 import { prepareWords } from "./json.js";
-import { indexLines, lineText, wholeCode } from "./lines.js";
+import { indexLines, lineText } from "./lines.js";
 import { endlessLine, instantiateWithCounters } from "./loops.js";
 import { sealRealm } from "./realm.js";
 import { allowsSharing, noteWrites, serialiseAndKeep, shareRequest } from "./sharing.js";
@@ -61,7 +61,7 @@ function load(text) {
     topLevelNames = findTopLevelNames(student.source);
     instantiate = compile(student.source, topLevelNames);
     mayHideState = !isStateless(renewKeptInstance(), student.source);
-    mayShare = !mayHideState && allowsSharing(wholeCode());
+    mayShare = !mayHideState && allowsSharing(student.source);
     return student.refusal;
   } catch (thrown) {
     return explainBuiltInWrite(explain(thrown));
@@ -181,7 +181,8 @@ function explainMissingMethod(error, line) {
     return owner !== undefined && typeof owner[call[2]] !== "function";
   };
 
-  const isOnlyCall = calls.length === 1 && lineText(error.line).match(/[\w$]\(/g)?.length === 1;
+  // A method of arrays fails in the same way if its argument is no function.
+  const isOnlyCall = calls.length === 1 && !(calls[0][2] in []) && lineText(error.line).match(/[\w$]\(/g)?.length === 1;
   const call = calls.find((candidate) => candidate[2] === missing) ?? calls.find(isUnknown) ?? (isOnlyCall ? calls[0] : undefined);
   return call ? { ...error, error: `TypeError: ${call[1]} is not a function` } : error;
 }

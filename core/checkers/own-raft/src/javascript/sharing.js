@@ -4,10 +4,10 @@
 // node's arrays and objects are frozen, and so their JSON is known. A handler that writes to one of
 // them throws. The call is then repeated without sharing, and the next event of that kind gets a
 // copy of the field. A file that could catch that exception, or ask what is frozen, shares nothing.
-import { fieldPrefixes, frozenParts, serialise, writeField } from "./json.js";
+import { FROZEN_LEVELS_MAX, fieldPrefixes, frozenParts, serialise, writeField } from "./json.js";
 
 const NOTICES_SHARING =
-  /\b(try|Reflect|Symbol|isFrozen|isSealed|isExtensible|getOwnPropertyDescriptors?|definePropert(y|ies)|__define[GS]etter__|__proto__)\b/;
+  /\b(try(?=\s*[{/])|Reflect|Symbol|isFrozen|isSealed|isExtensible|getOwnPropertyDescriptors?|definePropert(y|ies)|__define[GS]etter__|__proto__)\b/;
 /** The number of characters at the start of a node's JSON that hold its name. */
 const NAME_LENGTH = '{"id":"n1"'.length;
 /** The total length of the shared texts at which all of them are forgotten. */
@@ -25,9 +25,9 @@ let current;
 /** For each kind of event, the fields that it writes to. @type {Map<any, { fields: string[], repeats: number }>} */
 const writesByKind = new Map();
 
-/** Returns whether the answers of `code`, which has no comments, are the same with sharing. @param {string} code */
-export function allowsSharing(code) {
-  return !NOTICES_SHARING.test(code);
+/** Returns whether the answers of `source` are the same with sharing. @param {string} source */
+export function allowsSharing(source) {
+  return !NOTICES_SHARING.test(source);
 }
 
 /**
@@ -142,12 +142,20 @@ function share(piece, json) {
   return value;
 }
 
-/** Freezes `value` and all its parts, and remembers their JSON. @param {any} value @param {string} [json] */
+/**
+ * Freezes `value` and all its parts, and returns its levels of nesting. The JSON of the flat parts is
+ * remembered, so that reusing it cannot pass the limit on depth.
+ * @type {(value: any, json?: string) => number}
+ */
 function freeze(value, json) {
+  let levels = 1;
   for (const part of Object.values(value)) {
-    if (typeof part === "object" && part !== null) freeze(part);
+    if (typeof part === "object" && part !== null) levels = Math.max(levels, freeze(part) + 1);
   }
-  frozenParts.set(Object.freeze(value), json ?? /** @type {string} */ (writeField(value)));
+
+  Object.freeze(value);
+  if (levels <= FROZEN_LEVELS_MAX) frozenParts.set(value, json ?? /** @type {string} */ (writeField(value)));
+  return levels;
 }
 
 /** Returns a key for the events that probably write to the same fields. @param {any[]} request */

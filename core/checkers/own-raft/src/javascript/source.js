@@ -25,7 +25,7 @@ export function checkSyntax(source) {
     if (keyword) refuse("module", keyword, error.line);
     if (/\bawait\s/.test(lineText(error.line))) refuse("asynchronous", "await", error.line);
 
-    // The search knows no regular expressions or templates, and the parser names a quote best.
+    // An open quote or comment hides brackets, and the parser names it well.
     const unpaired = error.kind === "exception" && !/string|regexp|comment/.test(error.error) && findUnpairedBracket();
     if (unpaired && unpaired.line <= (error.line ?? Infinity)) refuse(unpaired.kind, unpaired.bracket, unpaired.line);
     refuse(error.kind === "exception" ? "syntax" : error.kind, error.error.replace(/^SyntaxError: /, ""), error.line);

@@ -117,6 +117,20 @@ fn a_failed_call_leaves_nothing_behind() {
 }
 
 #[test]
+fn a_node_that_nests_its_own_history_reaches_the_limit_on_depth() {
+    let mut program =
+        load("function onCommand(node) { node.past = { past: node.past }; }").unwrap();
+    let mut node = r#"{"id":"n1","peers":[]}"#.to_owned();
+    for _ in 0..40 {
+        match program.call(&format!(r#"["onCommand",{node},1]"#)) {
+            Ok(answer) => node = answer[1..answer.len() - ",null,[]]".len()].to_owned(),
+            Err(error) => return assert_eq!(error.kind, CodeErrorKind::TooLarge),
+        }
+    }
+    panic!("{node}");
+}
+
+#[test]
 fn the_limit_of_a_loop_does_not_depend_on_earlier_calls() {
     let source = "function onCommand(node, count) { for (let i = 0; i < count; i++) {} }";
     let mut program = load(source).unwrap();

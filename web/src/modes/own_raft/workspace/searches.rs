@@ -40,7 +40,7 @@ pub(super) enum Defeat {
 pub(super) struct LateDefeat {
     pub stage: Stage,
     source: Rc<str>,
-    defeat: Defeat,
+    pub defeat: Defeat,
 }
 
 impl Workspace {
@@ -81,6 +81,9 @@ impl Workspace {
 
     /// Ends all tests, whose results would belong to other code than the one that is opened.
     pub(super) fn forget_searches(&mut self) {
+        if self.searches.iter().any(|search| search.is_provisional && !search.is_slowness_known) {
+            self.show_toast(Text::OwnRaftSearchDropped);
+        }
         self.cancel_searches(|_| true);
         self.late_defeats.clear();
     }

@@ -1,6 +1,7 @@
 //! The box above the picture: what to do, the progress of a test, or its verdict.
 
 use super::playback::Playback;
+use super::searches::Defeat;
 use super::{Action, Status, Workspace};
 use crate::page_url;
 use switchyard_own_raft::{Failure, Remark, Rule, Stage, WALKS_PER_TEST};
@@ -66,12 +67,15 @@ impl Workspace {
 
     /// Renders the news that a test has failed in the background.
     fn late_defeat_notice(&self) -> Option<Html> {
-        let number = self.late_defeats.first()?.stage.number();
-        let label = self.translate(Text::OwnRaftShowConsequence);
+        let late = self.late_defeats.first()?;
+        let (news, label) = match late.defeat {
+            Defeat::Rule(_) => (Text::OwnRaftLateBug, Text::OwnRaftShowConsequence),
+            Defeat::Code(_) => (Text::OwnRaftLateProblem, Text::OwnRaftShowReason),
+        };
         Some(html! {
             <div class="raft-notice bad" data-testid="raft-late">
-                <p>{ self.numbered(Text::OwnRaftLateBug, number) }</p>
-                { self.text_button("show-late", "link", label, Some(Action::ShowLateDefeat)) }
+                <p>{ self.numbered(news, late.stage.number()) }</p>
+                { self.text_button("show-late", "link", self.translate(label), Some(Action::ShowLateDefeat)) }
             </div>
         })
     }

@@ -5,7 +5,7 @@ use super::blame::{Blamed, find_line};
 use super::call::{Call, Input};
 use super::cluster::Cluster;
 use super::finding::{Blame, Finding};
-use super::spelling::{NODE_FIELDS, likely_word, similar_word};
+use super::spelling::{NODE_FIELDS, is_synonym, likely_type, likely_word, similar_word};
 use serde_json::{Map, Value};
 use switchyard_base::hint::truncate_for_message;
 use switchyard_diagram::{Text, text};
@@ -150,10 +150,18 @@ impl<'a> Evidence<'a> {
                 .unwrap_or_default();
             for field in node.keys() {
                 let Some(meant) = likely_word(field, &NODE_FIELDS) else { continue };
+                // A field is the code's own if it is read, or stands beside the known one on purpose.
+                let mut reads = self.traces.iter().flat_map(|(_, trace)| &trace.reads);
+                let is_read = reads.any(|it| it.value.is_some() && it.path.get(1) == Some(field));
+                let is_deliberate = is_synonym(field) || matches!(call.input, Input::Start);
+                let is_own = is_read || (is_deliberate && node.contains_key(meant));
                 if seen.contains(field) {
                     continue;
                 }
                 seen.push(field.clone());
+                if is_own {
+                    continue;
+                }
 
                 let Text { en, zh } = self.cluster.describe_time(position);
                 let name = &self.cluster.names[call.node];
@@ -176,7 +184,7 @@ impl<'a> Evidence<'a> {
         known.extend(Timer::ALL.map(Timer::name));
 
         for (word, line) in &trace.compared_words {
-            if let Some(meant) = likely_word(word, &known) {
+            if let Some(meant) = likely_word(word, &known).or_else(|| likely_type(word)) {
                 let note = text!(
                     "This line compares a value with {word:?}. Did you mean {meant:?}?",
                     "这一行把某个值与 {word:?} 比较。你想写的是 {meant:?} 吗？"
@@ -189,7 +197,12 @@ impl<'a> Evidence<'a> {
     /// Returns the step that set a `nextIndex` below 1, if the code of that node has then failed.
     /// This is no rule, because a correct node may count from 0, or raise the index when it sends.
     fn low_next_index(&self) -> Option<Clue> {
-        if self.finding.rule != Rule::ValidCode {
+        let reads_before_log = |(_, trace): (usize, &Trace)| {
+            trace.reads.iter().any(|read| read.value.is_none() && key_of(read).starts_with('-'))
+        };
+        let is_related = matches!(self.finding.blame, Blame::Send(_))
+            || self.last_trace().is_none_or(reads_before_log);
+        if self.finding.rule != Rule::ValidCode || !is_related {
             return None;
         }
         let last = self.cluster.calls.last()?;

@@ -2,6 +2,7 @@
 
 use super::fields::{Fields, whole_number};
 use super::finding::Finding;
+use serde_json::{Map, Value};
 use switchyard_diagram::text;
 use switchyard_own_raft::{Entry, MessageKind, NodeState};
 
@@ -71,6 +72,14 @@ impl Message {
     /// Returns the index of the last entry that the message carries, or else its `prevLogIndex`.
     pub fn last_index(&self) -> u64 {
         self.log_index + self.entries.len() as u64
+    }
+
+    /// Returns whether a field of the student's own, such as `lastTerm`, names this `term`.
+    pub fn has_own_term(&self, term: u64) -> bool {
+        let fields: Map<String, Value> = serde_json::from_str(&self.json).unwrap_or_default();
+        fields.iter().any(|(name, value)| {
+            name.ends_with("Term") && name != "prevLogTerm" && value.as_u64() == Some(term)
+        })
     }
 
     /// Returns the entry that the message carries for `index`.

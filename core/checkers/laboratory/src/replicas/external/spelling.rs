@@ -1,6 +1,7 @@
 //! Guesses the name that a student meant.
 
 use switchyard_base::hint::nearest_word;
+use switchyard_own_raft::MessageKind;
 
 /// The fields of a node that the checker reads.
 pub(super) const NODE_FIELDS: [&str; 7] =
@@ -33,6 +34,24 @@ pub(super) fn likely_word<'a>(word: &str, candidates: &'a [impl AsRef<str>]) -> 
     let lowercase: Vec<&str> = lowercase.iter().map(String::as_str).collect();
     let nearest = nearest_word(word, &lowercase)?;
     lowercase.iter().position(|candidate| *candidate == nearest).map(|index| candidates[index])
+}
+
+/// Returns whether `word` is a name that the paper or another language has for something.
+pub(super) fn is_synonym(word: &str) -> bool {
+    SYNONYMS.iter().any(|(synonym, _)| *synonym == word)
+}
+
+/// Returns the type of message that `word` paraphrases, as `AppendEntryResponse` does.
+pub(super) fn likely_type(word: &str) -> Option<&'static str> {
+    let is_reply = word.ends_with("Reply") || word.ends_with("Response");
+    let kind = match (word.starts_with("Append"), word.contains("Vote"), is_reply) {
+        (true, _, false) => MessageKind::AppendEntries,
+        (true, _, true) => MessageKind::AppendEntriesReply,
+        (false, true, false) => MessageKind::RequestVote,
+        (false, true, true) => MessageKind::RequestVoteReply,
+        (false, false, _) => return None,
+    };
+    (kind.name() != word).then_some(kind.name())
 }
 
 /// Returns the result of [`likely_word`], or else a candidate that is part of `word` or contains it.

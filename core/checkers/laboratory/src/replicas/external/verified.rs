@@ -49,7 +49,7 @@ impl VerifiedIndexes {
     fn check_commit_index(&self, reaction: &Reaction) -> Checked {
         let Reaction { call, after, name, .. } = *reaction;
         let (index, known) = (after.commit_index, self.known_index(call.node, after.term));
-        if index <= known {
+        if index <= known || is_verified_by_term(reaction, index) {
             return Ok(());
         }
 
@@ -72,7 +72,7 @@ impl VerifiedIndexes {
 
         // A refusal may carry a hint, which the leader can compare with its own log.
         let known = self.known_index(peer, after.term);
-        if !reply.granted || new <= old || index <= known {
+        if !reply.granted || new <= old || index <= known || is_verified_by_term(reaction, index) {
             return Ok(());
         }
 
@@ -88,4 +88,11 @@ impl VerifiedIndexes {
     fn known_index(&self, node: usize, term: u64) -> u64 {
         self.verified.get(&(node, term)).copied().unwrap_or(0).max(self.committed[node])
     }
+}
+
+/// Returns whether the message that arrived gives the term of the node's entry at `index`. By Log
+/// Matching, comparing that term verifies the entry as well as AppendEntries does.
+fn is_verified_by_term(reaction: &Reaction, index: u64) -> bool {
+    let message = reaction.call.message().zip(reaction.after.entry(index));
+    message.is_some_and(|((_, message), entry)| message.has_own_term(entry.term))
 }

@@ -32,9 +32,9 @@ const EVENTS_MAX: usize = 130;
 /// The walk that repairs a long log. It has reigns, and five nodes.
 const LONG_REPAIR_SEED: u64 = 7;
 /// The number of entries that the logs share in that walk. It shows bugs of smaller batches.
-const LONG_LOG_ENTRIES: u64 = 12;
+const LONG_LOG_ENTRIES: u64 = 20;
 /// The number of events that this walk may take before its random steps.
-const LONG_REPAIR_EVENTS_MAX: usize = 600;
+const LONG_REPAIR_EVENTS_MAX: usize = 1_000;
 
 /// Takes the walk with this `seed`, until it ends or `cluster` has a finding.
 pub(super) fn walk(cluster: &mut Cluster, seed: u64) {
@@ -131,18 +131,16 @@ impl Walk<'_, '_> {
 
         // Two nodes of five commit nothing, so the former leader's commit index stays 0.
         self.reign(reign(former, LONG_LOG_ENTRIES));
-        self.replicate(former, first, 2 * LONG_LOG_ENTRIES);
+        self.replicate_all(former, first);
         self.take_step(&Step::Write(former));
-        self.drop_all_messages();
+        self.drop_messages_except(None);
 
         self.reign(reign(first, 1));
-        for peer in [helper, second] {
-            self.replicate(first, peer, 4 * LONG_LOG_ENTRIES);
-            self.drop_all_messages();
-            self.take_step(&Step::Heartbeat(first));
-        }
+        self.replicate_all(first, helper);
+        self.replicate_all(first, second);
+        self.take_step(&Step::Heartbeat(first));
         self.exchange_newest(MessageKind::AppendEntries, first, second);
-        self.drop_all_messages();
+        self.drop_messages_except(None);
 
         // Each of the queued heartbeats is refused, and may lower the next leader's nextIndex.
         self.reign(reign(second, 0));
@@ -153,18 +151,52 @@ impl Walk<'_, '_> {
             let oldest = self.in_flight(MessageKind::AppendEntries, second, former).next();
             self.exchange(oldest);
         }
-        self.take_step(&Step::Heartbeat(second));
-        self.replicate(second, former, 2);
+
+        // A leader that pipelines has sent further batches, so the one that ends first is chosen.
+        for _ in 0..2 * LONG_LOG_ENTRIES {
+            self.drop_messages_except(Some(former));
+            self.take_step(&Step::Heartbeat(second));
+            let in_flight = &self.cluster.network().in_flight;
+            let requests = self.in_flight(MessageKind::AppendEntries, second, former);
+            self.exchange(requests.min_by_key(|it| in_flight[*it].message.content.last_index()));
+            if self.has_same_log(second, former) {
+                break;
+            }
+        }
         self.end = self.cluster.event_count() + EVENTS_MAX;
     }
 
-    fn drop_all_messages(&mut self) {
+    /// Gives `peer` the whole log of the leader, whose messages to the other nodes are lost.
+    fn replicate_all(&mut self, leader: ReplicaId, peer: ReplicaId) {
+        for _ in 0..3 * LONG_LOG_ENTRIES {
+            if self.has_same_log(leader, peer) {
+                return;
+            }
+            self.drop_messages_except(Some(peer));
+
+            // A heartbeat would overtake the request with which a leader answers a reply.
+            let sent = self.cluster.network().sent_count;
+            self.exchange_newest(MessageKind::AppendEntries, leader, peer);
+            let in_flight = &self.cluster.network().in_flight;
+            let has_answer = in_flight.iter().any(|it| it.serial >= sent && it.to == peer);
+            if !has_answer {
+                self.take_step(&Step::Heartbeat(leader));
+            }
+        }
+    }
+
+    /// Loses all messages in flight, except for those to `receiver`.
+    fn drop_messages_except(&mut self, receiver: Option<ReplicaId>) {
         let all = self.cluster.replica_set();
         for from in all.iter() {
-            for to in all.without(from).iter() {
+            for to in all.without(from).iter().filter(|to| Some(*to) != receiver) {
                 self.take_step(&Step::Drop(from, to));
             }
         }
+    }
+
+    fn has_same_log(&self, first: ReplicaId, second: ReplicaId) -> bool {
+        self.cluster.state(first.index()).log == self.cluster.state(second.index()).log
     }
 
     fn draw_reign(&mut self) -> Reign {
@@ -222,7 +254,7 @@ impl Walk<'_, '_> {
     fn replicate(&mut self, leader: ReplicaId, peer: ReplicaId, rounds: u64) {
         for _ in 0..rounds {
             self.exchange_newest(MessageKind::AppendEntries, leader, peer);
-            if self.cluster.state(leader.index()).log == self.cluster.state(peer.index()).log {
+            if self.has_same_log(leader, peer) {
                 return;
             }
             self.take_step(&Step::Heartbeat(leader));

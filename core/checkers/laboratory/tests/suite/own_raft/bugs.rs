@@ -153,7 +153,7 @@ fn an_index_beyond_a_batch_is_found_in_the_first_walks() {
         "Math.min(request.leaderCommit, node.log.length)",
     );
     let acknowledges_log = ("success: true, index }", "success: true, index: node.log.length }");
-    for size in [1, 2, 5, 10] {
+    for size in [1, 2, 5, 16] {
         let batch = format!("slice(prevLogIndex, prevLogIndex + {size})");
         for (bug, rule) in
             [(commits_log, Rule::FollowerCommit), (acknowledges_log, Rule::MatchIndex)]
@@ -162,6 +162,31 @@ fn an_index_beyond_a_batch_is_found_in_the_first_walks() {
             assert_eq!(failure(test(&source, Stage::Replication, 8)).rule, rule, "{size}");
         }
     }
+}
+
+#[test]
+fn a_commit_beyond_a_batch_is_found_if_the_leader_pipelines() {
+    let edits = [
+        ("slice(prevLogIndex)", "slice(prevLogIndex, prevLogIndex + 5)"),
+        (
+            "node.commitIndex,\n  });",
+            "node.commitIndex,\n  });\n  node.nextIndex[peer] = Math.min(prevLogIndex + 5, node.log.length) + 1;",
+        ),
+        ("success: false };", "success: false, index: request.prevLogIndex };"),
+        (
+            "node.nextIndex[from] -= 1;",
+            "node.nextIndex[from] = Math.max(node.matchIndex[from] + 1, reply.index - 8);",
+        ),
+    ];
+    let correct = edit(CORRECT, &edits);
+    assert_passes("pipelined batches", &correct, Stage::Replication, 8);
+
+    let bug = (
+        "Math.min(request.leaderCommit, index)",
+        "Math.min(request.leaderCommit, node.log.length)",
+    );
+    let failure = failure(test(&edit(&correct, &[bug]), Stage::Replication, 8));
+    assert_eq!(failure.rule, Rule::FollowerCommit);
 }
 
 #[test]

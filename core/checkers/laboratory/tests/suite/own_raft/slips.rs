@@ -35,6 +35,7 @@ fn a_misspelt_name_is_given_with_the_one_that_was_meant() {
     assert_named(("saved.votedFor", "saved.votedfor"), "saved.votedfor");
     assert_named(("node.commitIndex = index;", "node.comitIndex = index;"), "mean commitIndex?");
     assert_named(("!== \"candidate\"", "!== \"Candidate\""), "Did you mean \"candidate\"?");
+    assert_named(("=== \"RequestVoteReply", "=== \"VoteResponse"), "mean \"RequestVoteReply\"?");
     assert_named(("node.votes.push(", "node.votes.add("), "Did you mean push?");
 }
 

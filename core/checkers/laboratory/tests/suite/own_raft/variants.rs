@@ -4,7 +4,7 @@ use super::{CORRECT, Edit, assert_passes, checker, edit, failure, test};
 use switchyard_laboratory::external::Checker;
 use switchyard_own_raft::{Batch, BatchResult, CodeError, Program, Remark, Rule, Stage, Verdict};
 
-const VARIANTS: [(&str, &[Edit]); 11] = [
+const VARIANTS: [(&str, &[Edit]); 12] = [
     (
         "a leader that keeps cancelling its election timer",
         &[(
@@ -62,6 +62,19 @@ const VARIANTS: [(&str, &[Edit]); 11] = [
                 "  if (termAt(node, request.prevLogIndex) !==",
                 "  if (request.prevLogIndex < node.commitIndex) return send(from, { ...refusal, success: true, index: node.commitIndex });\n  if (termAt(node, request.prevLogIndex) !==",
             ),
+        ],
+    ),
+    (
+        "batches, and indexes that are verified by their terms",
+        &[
+            ("slice(prevLogIndex)", "slice(prevLogIndex, prevLogIndex + 2)"),
+            ("    leaderCommit:", "    commitTerm: termAt(node, node.commitIndex),\n    leaderCommit:"),
+            (
+                "  send(from, { type: \"AppendEntriesReply\", term: node.term, success: true, index });",
+                "  if (termAt(node, request.leaderCommit) === request.commitTerm) node.commitIndex = Math.max(node.commitIndex, request.leaderCommit);
+                send(from, { ...refusal, success: true, index, last: node.log.length, lastTerm: termAt(node, node.log.length) });",
+            ),
+            ("[from], reply.index)", "[from], termAt(node, reply.last) === reply.lastTerm ? reply.last : reply.index)"),
         ],
     ),
     (
