@@ -27,7 +27,7 @@ const COMMANDS_MAX: u64 = 24;
 pub(super) enum Checks {
     /// The rules of the stage, and its safety properties.
     Rules,
-    /// Those rules without the ones of speed.
+    /// All checks but the rules of speed.
     RequiredRules,
     /// The safety properties alone.
     Properties,
