@@ -9,11 +9,6 @@ const ARRAY_PROTOTYPE = Array.prototype;
 const DEPTH_MAX = 32;
 /** The deepest nesting of a value in `frozenParts`. A log has two levels. */
 export const FROZEN_LEVELS_MAX = 2;
-const NUMBER_FIELDS = [
-  "term", "command", "commitIndex", "lastLogIndex", "lastLogTerm", "prevLogIndex", "prevLogTerm", "leaderCommit",
-  "index", "matchIndex", "n1", "n2", "n3", "n4", "n5",
-];
-const PREPARED_NUMBERS = 32;
 
 /**
  * The JSON of common strings, and the same with a comma before it and a colon after it.
@@ -24,11 +19,6 @@ const quoted = { __proto__: null };
 export const fieldPrefixes = { __proto__: null };
 /** The JSON of the objects that `sharing.js` has frozen. @type {Map<object, string>} */
 export const frozenParts = new Map();
-/**
- * The JSON of the commonest fields with their values, such as `,"term":3`. Each concatenation copies
- * a string, so these save more than they cost. @type {Record<string, string[] | undefined>}
- */
-const numberPieces = Object.create(null);
 let isSuspect = false;
 
 /**
@@ -41,9 +31,6 @@ export function prepareWords(words) {
     if (word === "__proto__") continue;
     quoted[word] = stringify(word);
     fieldPrefixes[word] = `,${quoted[word]}:`;
-  }
-  for (const name of NUMBER_FIELDS) {
-    numberPieces[name] = Array.from({ length: PREPARED_NUMBERS }, (_, number) => `,"${name}":${number}`);
   }
 }
 
@@ -95,13 +82,10 @@ function write(value, depth) {
       let text = "";
       for (const key in value) {
         const field = value[key];
-        if (typeof field === "number") {
-          text += numberPieces[key]?.[field] ?? prefixOf(key) + write(field, depth);
-        } else if (typeof field === "string") {
-          text += (fieldPrefixes[key] ?? prefixOf(key)) + (quoted[field] ?? stringify(field));
-        } else if (field !== undefined) {
-          text += (fieldPrefixes[key] ?? prefixOf(key)) + (frozenParts.get(field) ?? write(field, depth + 1));
-        }
+        const prefix = fieldPrefixes[key] ?? `,${stringify(key)}:`;
+        if (typeof field === "number" && field - field === 0) text += prefix + field;
+        else if (typeof field === "string") text += prefix + (quoted[field] ?? stringify(field));
+        else if (field !== undefined) text += prefix + (frozenParts.get(field) ?? write(field, depth + 1));
       }
       return "{" + text.slice(1) + "}";
     }
@@ -109,11 +93,6 @@ function write(value, depth) {
   if (value === null || typeof value === "boolean" || Number.isFinite(value)) return "" + value;
   isSuspect = true;
   return "";
-}
-
-/** Returns the JSON that comes between two values of an object. @param {string} key */
-function prefixOf(key) {
-  return fieldPrefixes[key] ?? `,${stringify(key)}:`;
 }
 
 /**
