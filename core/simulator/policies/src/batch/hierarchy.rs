@@ -9,7 +9,8 @@
 //! resource are not modelled.
 //!
 //! The guarantees divide the resources that are available to the queues, while a `max` is a share
-//! of the whole cluster. A queue of weight 0 has no guarantee, and is served after its siblings.
+//! of the whole cluster. A queue of weight 0 has no guarantee. It is served after its siblings, and
+//! they may preempt it even beyond their own guarantees.
 
 use switchyard_base::order::Sort as _;
 
@@ -182,7 +183,9 @@ impl Usage<'_> {
         };
         match (highest_unshared(claimant, victim), highest_unshared(victim, claimant)) {
             (Some(claimant), Some(victim)) => {
-                self.is_within_guarantee(claimant, extra)
+                let has_weight = |queue: usize| self.tree.queues[queue].weight > 0;
+                let outranks = has_weight(claimant) && !has_weight(victim);
+                (outranks || self.is_within_guarantee(claimant, extra))
                     && !self.is_within_guarantee(victim, [0; 3])
             }
             _ => false,

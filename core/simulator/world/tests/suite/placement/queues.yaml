@@ -76,6 +76,9 @@ examples:
   a queue of weight 0 gives up everything:
     set: {batch.queues.0.weight: 0, batch.reclaim: true}
     expect: {jobs.hero.wait: 0, batch.preempted: 4, batch.done: 2, queues.small.guaranteed: 0}
+  a queue of weight 0 gives way beyond the claimant's guarantee:
+    set: {batch.queues: [{name: small, weight: 0}, {name: big}, {name: idle}], batch.reclaim: true}
+    expect: {jobs.hero.wait: 0, batch.preempted: 4, batch.done: 2}
   a queue of weight 0 gets only idle capacity:
     set: {batch.queues.1.weight: 0}
     expect: {jobs.hero.wait: 2990}
