@@ -6,8 +6,7 @@ use switchyard_text::{Message, message};
 
 pub(super) fn notes(cx: &Context, notes: &mut Vec<Note>) {
     let Some(autoscale) = &cx.scenario.autoscale else { return };
-    // With services, the pools may be meant for their containers alone.
-    if !cx.scenario.services.is_empty() || autoscale.pools.iter().all(|pool| pool.min >= pool.max) {
+    if autoscale.pools.iter().all(|pool| pool.min >= pool.max) {
         return;
     }
 
@@ -26,8 +25,9 @@ pub(super) fn notes(cx: &Context, notes: &mut Vec<Note>) {
 
 /// Returns the reason why the autoscaler does not see that tasks lack CPU, if there is one.
 fn unseen_tasks(cx: &Context) -> Option<Message> {
-    // Reads of shards need early binding, and another node would not help them.
-    if !cx.has_tasks || cx.scenario.data.is_some() {
+    // With services, the pools may be meant for their containers alone. Reads of shards need early
+    // binding, and another node would not help them.
+    if !cx.has_tasks || !cx.scenario.services.is_empty() || cx.scenario.data.is_some() {
         return None;
     }
 
