@@ -35,6 +35,13 @@ fn retries_do_not_swamp_a_slow_disk() {
 }
 
 #[test]
+fn early_retries_leave_no_lasting_backlog_on_a_slow_disk() {
+    let scenario = steady_load("sync: 600ms", 10).edited("every: 2s", "every: 3s");
+    let response = measure(&scenario, "all.response.p50");
+    assert!((response - 1.27).abs() < 1e-3, "{response}");
+}
+
+#[test]
 fn a_leader_that_regains_its_majority_declares_no_healthy_worker_down() {
     let live_cluster = include_str!("../../../../../static/scenarios/live-cluster.yaml");
     for restart in [40, 43, 46, 52, 60] {

@@ -16,6 +16,10 @@ use switchyard_consensus::{Protocol as _, ProtocolParams as _};
 /// The number of proposed but unapplied entries at which a leader counts as congested.
 const CONGESTION_ENTRIES: u64 = 1_024;
 
+/// The `sync` from which a few queued writes outlast a sender's shortest timeout. Each duplicate
+/// would add a write and cause further ones, so none is proposed while any entry is unapplied.
+const SLOW_SYNC: Duration = Duration::from_millis(100);
+
 /// The number of waiting writes at which a disk counts as overloaded, if they also take a third of
 /// the shortest election timeout.
 const OVERLOAD_WRITES: u64 = 16;
@@ -48,14 +52,16 @@ impl ControlPlane {
 
     /// Returns whether a leader has too many proposed entries that it has not applied yet.
     pub fn is_congested(&self, replica_id: ReplicaId) -> bool {
-        let Some(replica) = &self.nodes[replica_id.index()].replica else { return false };
-        replica.process.as_ref().is_some_and(|process| {
-            process.last_proposed().since(replica.applied) >= CONGESTION_ENTRIES
-        })
+        self.unapplied_entries(replica_id) >= CONGESTION_ENTRIES
+    }
+
+    fn unapplied_entries(&self, replica_id: ReplicaId) -> u64 {
+        let Some(replica) = &self.nodes[replica_id.index()].replica else { return 0 };
+        replica.process.as_ref().map_or(0, |process| process.last_proposed().since(replica.applied))
     }
 
     /// Records that a leader received `command`. Returns whether to drop it, because the leader is
-    /// congested and has already proposed it in this term.
+    /// congested or its disk is slow, and it has already proposed it in this term.
     #[cfg_attr(inline_hot_paths, inline(always))]
     pub(super) fn should_drop_duplicate(
         &self,
@@ -74,6 +80,9 @@ impl ControlPlane {
         let is_duplicate = tasks
             .get_mut(task)
             .is_some_and(|task| std::mem::replace(&mut task.last_proposal, proposal) == proposal);
-        is_duplicate && self.is_congested(replica_id)
+        let is_slow = || self.replicated.as_ref().is_some_and(|plane| plane.sync_time >= SLOW_SYNC);
+        is_duplicate
+            && (self.is_congested(replica_id)
+                || is_slow() && self.unapplied_entries(replica_id) > 0)
     }
 }
