@@ -23,6 +23,30 @@ fn a_new_plan_counts_only_the_rest_of_a_running_task() {
 }
 
 #[test]
+fn a_plan_follows_the_room_that_containers_leave() {
+    let scenario = "
+until: 1h
+nodes: [{count: 2}]
+policies: {binding: late, place: VARIANT}
+services: [{name: web, requests: {cpu: 1}}]
+script: [{at: 5s, scale: {service: web, replicas: 0}}]
+workload: [{tasks: [{name: a, work: 10s}, {work: 100s, after: [a]}, {work: 100s, after: [a]}]}]";
+    assert_variants(scenario, &PLANNERS, "makespan", 110.0);
+}
+
+#[test]
+fn a_plan_avoids_the_node_that_a_batch_job_has_taken() {
+    let scenario = "
+nodes: [{count: 3}]
+policies: {binding: late, place: VARIANT}
+batch: {jobs: [{name: long, arrival: 5s, stages: [{tasks: 1, service: 1h}]}]}
+workload:
+  - class: flow
+    tasks: [{name: a, work: 100s}, {work: 100s, after: [a]}, {work: 100s, after: [a]}]";
+    assert_variants(scenario, &PLANNERS, "classes.flow.wait.max", 100.0);
+}
+
+#[test]
 fn a_new_leader_continues_the_new_plan() {
     let scenario = format!(
         "{ONE_LONG_TASK}control: raft

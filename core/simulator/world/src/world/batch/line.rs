@@ -40,6 +40,11 @@ impl Batch {
         }
     }
 
+    /// Returns the number of times that tasks of a job have started.
+    pub fn turn_count(&self) -> u64 {
+        self.line.turn_count
+    }
+
     /// Records, after a scheduling pass, which jobs have a reservation.
     pub(super) fn record_reservations(&mut self, control: ReplicaId, cx: &ReadContext<'_>) {
         let spec = &self.plan.spec;

@@ -217,6 +217,13 @@ impl World {
 }
 
 impl ShardStore {
+    /// Returns whether a shard is being copied, or an old copy is about to be dropped.
+    pub(super) fn is_moving(&self) -> bool {
+        let is_left_behind = |(_, node): &(u32, NodeId)| !self.layout.members().contains(node);
+        self.transfers.iter().any(|transfers| transfers.incoming.is_some())
+            || self.unmapped.iter().any(is_left_behind)
+    }
+
     /// Updates the layout's members from the ledger, and returns whether they changed.
     fn update_members(&mut self, routes: &Routes, cx: &Context<'_>) -> bool {
         let mut previous = None;

@@ -13,6 +13,7 @@ use super::Elastic;
 use super::pools::{PoolNode, Retiring, next_node_name, node_price};
 use crate::ledger::{Command, ContainerCommand, ContainerRecord, Ledger};
 use crate::world::World;
+use crate::world::clients::source::Task;
 use crate::world::containers::orchestrate::Trial;
 use crate::world::containers::services::Services;
 use crate::world::context::{Context, ReadContext, context, read_context};
@@ -27,8 +28,8 @@ use switchyard_policies::scale::unneeded::{ScaleDownRule, UnneededSince};
 use switchyard_scenario::{Input, NodeScaling};
 use switchyard_trace::trace::{AnySink, RetirementReason, ScalingEvent};
 
-/// The time after which a drain is abandoned if containers or shards remain. A drain that
-/// waits only for tasks goes on, but no longer holds up other drains.
+/// The time after which a drain is abandoned if containers remain, or shards that do not move. A
+/// drain that waits only for tasks or copies goes on, but no longer holds up other drains.
 const DRAIN_TIMEOUT: Duration = Duration::from_secs(600);
 /// The maximum number of nodes for which one iteration does a trial run of the scheduler. The next
 /// iteration goes on with the nodes that were left out.
@@ -132,7 +133,11 @@ impl World {
             if awaited.contains(&member.node) {
                 continue;
             }
-            if should_retire && is_settled && leaving.len() - overdue_count < max_leaving {
+            if should_retire
+                && is_settled
+                && leaving.len() - overdue_count < max_leaving
+                && self.strands_no_task(control, &[&leaving[..], &[member.node]].concat(), reserved)
+            {
                 leaving.push(member.node);
                 self.retire_pool_node(member.node, RetirementReason::Unneeded, None, sink);
             } else if is_consolidated && may_leave {
@@ -147,6 +152,7 @@ impl World {
             && is_cooldown_over
             && awaited.is_empty()
         {
+            self.retain_spare_nodes(control, &mut replaceable);
             self.extensions.expect_elastic_mut().order_replacement(
                 control,
                 replaceable,
@@ -191,15 +197,8 @@ impl World {
         let ledger = self.control_plane.ledger();
         let closed = [leaving, reserved].concat();
         let mut capacity = Capacity::new(control, &closed, &self.routes, cx);
-        if leaving.iter().any(|node| has_containers(*node, ledger, &self.setup)) {
-            let mut trial = Trial::for_drain(control, &closed, &[], &self.containers, cx);
-            trial.schedule();
-            if !trial.is_complete() {
-                return false;
-            }
-            for (node, demand) in &trial.added_demands {
-                capacity.add_container(*node, demand);
-            }
+        if !self.try_moving_containers(control, leaving, &closed, &mut capacity) {
+            return false;
         }
 
         // Tasks that have outlasted a drain hold up no other.
@@ -219,6 +218,84 @@ impl World {
         }
         tasks.order_by_key(|task| Reverse(task.attributes.demand.amounts::<u64>()));
         tasks.into_iter().all(|task| capacity.try_place(task).is_some())
+    }
+
+    /// Adds the containers of the `leaving` nodes to `capacity`. Returns whether they all fit on
+    /// nodes that are not `closed`.
+    fn try_moving_containers(
+        &self,
+        control: ReplicaId,
+        leaving: &[NodeId],
+        closed: &[NodeId],
+        capacity: &mut Capacity<'_>,
+    ) -> bool {
+        let cx = &read_context!(self);
+        let ledger = self.control_plane.ledger();
+        if !leaving.iter().any(|node| has_containers(*node, ledger, &self.setup)) {
+            return true;
+        }
+        let mut trial = Trial::for_drain(control, closed, &[], &self.containers, cx);
+        trial.schedule();
+        for (node, demand) in &trial.added_demands {
+            capacity.add_container(*node, demand);
+        }
+        trial.is_complete()
+    }
+
+    /// Returns whether the recent tasks could still run after a drain of the `leaving` nodes, whose
+    /// containers avoid the `reserved` ones. Otherwise the next such task would order a node again.
+    fn strands_no_task(&self, control: ReplicaId, leaving: &[NodeId], reserved: &[NodeId]) -> bool {
+        let tasks = self.largest_recent_tasks(control);
+        let cx = &read_context!(self);
+        let mut capacity = Capacity::new(control, leaving, &self.routes, cx);
+        if !tasks.is_empty() {
+            self.try_moving_containers(
+                control,
+                leaving,
+                &[leaving, reserved].concat(),
+                &mut capacity,
+            );
+        }
+        tasks.iter().all(|task| capacity.could_hold(task))
+    }
+
+    /// Keeps as many of the `members` as the recent tasks could do without.
+    fn retain_spare_nodes(&self, control: ReplicaId, members: &mut Vec<PoolNode>) {
+        if members.is_empty() {
+            return;
+        }
+        let tasks = self.largest_recent_tasks(control);
+        let cx = &read_context!(self);
+        let mut spare = Vec::new();
+        for member in members.iter() {
+            spare.push(member.node);
+            let capacity = Capacity::new(control, &spare, &self.routes, cx);
+            if !tasks.iter().all(|task| capacity.could_hold(task)) {
+                spare.pop();
+            }
+        }
+        members.retain(|member| spare.contains(&member.node));
+    }
+
+    /// Returns each source's largest tasks and calls that have arrived within the time `unneeded`,
+    /// and that some node can hold.
+    fn largest_recent_tasks(&self, control: ReplicaId) -> Vec<&Task> {
+        let cx = &read_context!(self);
+        let window = self.extensions.expect_elastic().spec.nodes.unneeded;
+        let capacity = Capacity::new(control, &[], &self.routes, cx);
+        let mut largest: Vec<&Task> = Vec::new();
+        for id in (self.tasks.first_id().0..self.tasks.next_id().0).rev().map(TaskId) {
+            let is_recent = |task: &&Task| cx.now.since(task.arrival) < window;
+            let Some(task) = self.tasks.get(id).filter(is_recent) else { break };
+            let covers = |other: &&Task| {
+                other.source == task.source && other.attributes.demand.fits(&task.attributes.demand)
+            };
+            if !largest.iter().any(covers) && self.needs_only_node(id) && capacity.could_hold(task)
+            {
+                largest.push(task);
+            }
+        }
+        largest
     }
 
     /// Starts draining a pool node for removal. Only a spot termination notice overrides an earlier
@@ -269,12 +346,14 @@ impl World {
                 continue;
             }
 
-            let is_cleared = self.control_plane.ledger().node(node).cordoned
-                && !has_containers(node, self.control_plane.ledger(), &self.setup)
-                && !self.extensions.expect_elastic().has_shards(node);
+            let is_vacated = self.control_plane.ledger().node(node).cordoned
+                && !has_containers(node, self.control_plane.ledger(), &self.setup);
+            let is_cleared = is_vacated && !self.extensions.expect_elastic().has_shards(node);
+            let is_handing_over =
+                is_vacated && self.extensions.shards().is_some_and(|store| store.is_moving());
             if is_cleared && !self.control_plane.has_assigned_tasks(control, node, &self.setup) {
                 self.remove_pool_node(node, sink);
-            } else if !is_cleared && member.is_overdue(self.timeline.now) {
+            } else if !is_cleared && !is_handing_over && member.is_overdue(self.timeline.now) {
                 self.keep_pool_node(node, sink);
             }
         }

@@ -62,31 +62,51 @@ impl<'a> Capacity<'a> {
 
     /// Puts `task` on the first node that the dispatcher could give it, and returns that node.
     pub fn try_place(&mut self, task: &Task) -> Option<NodeId> {
-        let ReadContext { setup, active_policies, .. } = *self.cx;
-        let demand = &task.attributes.demand;
-        let group = self.routes.group_of(task, setup);
-        let rule = if self.dispatcher.is_late_binding {
-            self.dispatcher.eligibility(demand)
-        } else {
-            self.routes.eligibility_in(group, demand, active_policies, setup)
-        };
-
-        let tiers = &self.routes.groups[group];
-        let is_allowed = |node: NodeId| {
-            tiers.contains(node)
-                && !tiers.ejected.contains(&(node, None))
-                && !self.closed.contains(&node)
-        };
-        let mut nodes = self.dispatcher.nodes.iter().filter(|state| state.up);
-        let node = nodes.find(|it| is_allowed(it.id) && rule.admits(&self.loaded(it, group)))?.id;
+        let (group, rule) = self.rule_for(task);
+        let node = self.open_nodes(group).find(|it| rule.admits(&self.loaded(it, group)))?.id;
 
         let added = self.added.entry(node).or_default();
         added.tasks += 1;
         // Under early binding, a task waits on its node and reserves nothing.
-        if self.dispatcher.is_late_binding || tiers.queue.is_some() {
+        if self.dispatcher.is_late_binding || self.routes.groups[group].queue.is_some() {
             added.resources.release(&rule.reserved());
         }
         Some(node)
+    }
+
+    /// Returns whether a node would have room for `task` once the running tasks have ended.
+    pub fn could_hold(&self, task: &Task) -> bool {
+        let (group, rule) = self.rule_for(task);
+        let capacities = self.dispatcher.capacities_for_tasks();
+        self.open_nodes(group).any(|state| {
+            let added = self.added.get(&state.id).copied().unwrap_or_default().resources;
+            let free =
+                combine_resources(&capacities[state.id.index()], &added, u32::saturating_sub);
+            rule.admits(&NodeState { active: 0, free, ..state.clone() })
+        })
+    }
+
+    /// Returns the group of tiers of `task`, and the conditions that its node must meet.
+    fn rule_for(&self, task: &Task) -> (usize, Eligibility) {
+        let ReadContext { setup, active_policies, .. } = *self.cx;
+        let demand = &task.attributes.demand;
+        let group = self.routes.group_of(task, setup);
+        if self.dispatcher.is_late_binding {
+            (group, self.dispatcher.eligibility(demand))
+        } else {
+            (group, self.routes.eligibility_in(group, demand, active_policies, setup))
+        }
+    }
+
+    /// Returns the nodes that take tasks of `group` in this trial.
+    fn open_nodes(&self, group: usize) -> impl Iterator<Item = &NodeState> {
+        let tiers = &self.routes.groups[group];
+        self.dispatcher.nodes.iter().filter(move |state| {
+            state.up
+                && tiers.contains(state.id)
+                && !tiers.ejected.contains(&(state.id, None))
+                && !self.closed.contains(&state.id)
+        })
     }
 
     /// Returns `state` with the whole load that a task of `group` would meet.
@@ -132,17 +152,21 @@ impl Dispatcher {
         FreeCapacity(self.nodes.iter().map(|node| rule.admits(node).then_some(node.free)).collect())
     }
 
+    /// Returns the resources of each node that no container has reserved.
+    pub fn capacities_for_tasks(&self) -> Vec<Resources> {
+        let mut capacities: Vec<_> = self.nodes.iter().map(|node| node.capacity).collect();
+        for (node, demand) in self.orchestrator.reservations.values() {
+            capacities[node.index()].reserve(demand);
+        }
+        capacities
+    }
+
     /// Returns the resources that tasks, as opposed to containers, hold on each node.
     pub fn held_by_tasks(&self) -> Vec<Resources> {
-        let mut by_tasks = Vec::new();
-        for state in self.nodes.iter() {
-            let mut used = state.capacity;
+        let mut by_tasks = self.capacities_for_tasks();
+        for (held, state) in by_tasks.iter_mut().zip(self.nodes.iter()) {
             // `reserve` subtracts.
-            used.reserve(&state.free);
-            by_tasks.push(used);
-        }
-        for (node, demand) in self.orchestrator.reservations.values() {
-            by_tasks[node.index()].reserve(demand);
+            held.reserve(&state.free);
         }
         by_tasks
     }

@@ -1,17 +1,16 @@
 //! The tasks to plan, for the placement policies that schedule a whole graph.
 //!
-//! A plan starts from the progress at the time when the policy or the set of nodes last changed, or
-//! a task that it lacked began to wait. It has only tasks that had arrived by then, so later work
-//! cannot affect earlier work. That starting point outlives leaders, so a new leader arrives at its
-//! predecessor's plan.
+//! A plan starts from the progress at the time when the policy, the set of nodes or the room that
+//! containers and jobs leave last changed, or a task that it lacked began to wait. It has only
+//! tasks that had arrived by then, so later work cannot affect earlier work. That starting point
+//! outlives leaders, so a new leader arrives at its predecessor's plan.
 
 use crate::view::TaskStatus;
 use crate::world::World;
-use crate::world::scheduler::dispatcher::Dispatcher;
 use std::collections::BTreeSet;
 use std::sync::Arc;
 use switchyard_base::clock::Duration;
-use switchyard_base::ids::{NodeId, ReplicaId, Resources, TaskId};
+use switchyard_base::ids::{NodeId, ReplicaId, TaskId};
 use switchyard_base::order::{CollectOrdered as _, sort_by_key};
 use switchyard_policies::place::{PlanScope, PlannedTask};
 use switchyard_policies::queue::Item;
@@ -27,28 +26,20 @@ pub(in crate::world) struct PlanOrigin {
     choice: Option<u16>,
     /// The nodes that were up.
     nodes: Vec<NodeId>,
+    /// The number of times that batch jobs had started tasks.
+    job_turns: u64,
     scope: Arc<PlanScope>,
     /// The IDs of the tasks in `scope`.
     members: BTreeSet<TaskId>,
 }
 
 impl PlanOrigin {
-    /// Returns whether the plan has enough of the `waiting` tasks to be kept.
-    fn covers(&self, waiting: &[Item]) -> bool {
+    /// Returns whether the plan has enough of the `waiting` tasks to be kept. Only a long plan is
+    /// kept if other work has changed the room on the nodes.
+    fn covers(&self, waiting: &[Item], has_same_room: bool) -> bool {
         let planned = waiting.iter().filter(|item| self.members.contains(&item.task)).count();
         let new = waiting.len() - planned;
-        new == 0 || (planned > REPLANNED_TASKS_MAX && new < planned)
-    }
-}
-
-impl Dispatcher {
-    /// Returns the resources of each node that no container has reserved.
-    fn capacities_for_tasks(&self) -> Vec<Resources> {
-        let mut capacities: Vec<_> = self.nodes.iter().map(|node| node.capacity).collect();
-        for (node, demand) in self.orchestrator.reservations.values() {
-            capacities[node.index()].reserve(demand);
-        }
-        capacities
+        (new == 0 && has_same_room) || (planned > REPLANNED_TASKS_MAX && new < planned)
     }
 }
 
@@ -60,16 +51,21 @@ impl World {
         let choice = leader.ledger.policy(PolicyFamily::Place);
         let up = leader.dispatcher.nodes.iter().filter(|node| node.up);
         let nodes: Vec<_> = up.map(|node| node.id).collect();
+        let capacities = leader.dispatcher.capacities_for_tasks();
+        let job_turns = self.batch_jobs.get().map_or(0, |batch| batch.turn_count());
 
         let is_current = |origin: &Arc<PlanOrigin>| {
-            origin.choice == choice && origin.nodes == nodes && origin.covers(waiting)
+            let has_same_room =
+                origin.job_turns == job_turns && origin.scope.capacities == capacities;
+            origin.choice == choice
+                && origin.nodes == nodes
+                && origin.covers(waiting, has_same_room)
         };
         let origin = self.dependencies.plan_origin.take().filter(is_current).unwrap_or_else(|| {
             let tasks = self.tasks_to_plan(control, waiting);
             let members = tasks.iter().map(|planned| planned.task).collect_ordered();
-            let capacities = leader.dispatcher.capacities_for_tasks();
             let scope = Arc::new(PlanScope { tasks, capacities });
-            Arc::new(PlanOrigin { choice, nodes, scope, members })
+            Arc::new(PlanOrigin { choice, nodes, job_turns, scope, members })
         });
         self.control_plane.dispatcher_mut(control).placer.set_scope(&origin.scope);
         self.dependencies.plan_origin = Some(origin);

@@ -80,6 +80,42 @@ examples:
       workload: [{start: 3s, arrivals: {deterministic: {every: 1m}}, service: 1m}]
       script: [{at: 1s, drain: base}, {at: 5m, uncordon: base}]
     expect: *stays
+  a container does not move into the room of short tasks:
+    set:
+      nodes: []
+      autoscale.pools.0.startup: 10s
+      services: [{name: web, requests: {cpu: 3}}]
+      workload: [{start: 3s, arrivals: {deterministic: {every: 1m}}, service: 2s, cpu: 6}]
+    expect: {pools.added: 2, pools.nodes: 2}
+  a node that short tasks need is not replaced by a smaller one:
+    set:
+      nodes: []
+      autoscale:
+        nodes: {consolidate: true}
+        pools: [{name: l, node: {cpu: 8, price: 8}, max: 5}, {name: s, node: {cpu: 2, price: 1}, max: 5}]
+      services: [{name: web, requests: {cpu: 1}}]
+      workload: [{start: 3s, arrivals: {deterministic: {every: 1m}}, service: 2s, cpu: 4}]
+    expect: {pools.replaced: 0, pools.nodes: 1}
+  the only node that can serve short calls stays:
+    set:
+      nodes: [{name: web, cpu: 4}, {cpu: 0.5, labels: {tier: db}}]
+      policies.binding: early
+      autoscale.pools.0.node.labels: {tier: db}
+      workload:
+        - {class: front, nodes: [web], start: 3s, arrivals: {deterministic: {every: 20s}},
+           service: 10ms, calls: [db]}
+        - {class: db, nodes: [tier=db], binding: late, cpu: 1, service: 1s}
+    expect: *stays
+  # The pool's node takes about half of the shards, and needs 25 minutes to return them.
+  a drain goes on while shards are handed over:
+    set:
+      nodes.0.cpu: 4
+      policies.binding: early
+      workload: []
+      services: [{name: web, replicas: 2, requests: {cpu: 3}}]
+      data: {shards: 300, size: 10, rate: 1}
+      script: [{at: 40m, scale: {service: web, replicas: 1}}]
+    expect: {pools.added: 1, pools.nodes: 0, data.lost: 0}
   a node stays for the gang that waits for it:
     set:
       nodes.0.cpu: 8
