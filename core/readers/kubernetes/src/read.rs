@@ -39,7 +39,7 @@ const PRUNE_BYTES_MIN: usize = 200_000;
 const NEW_ORDINAL: u32 = 1_000_000;
 
 /// The kinds that are read, with their API groups.
-pub(super) const KINDS: [(&str, &str); 17] = [
+pub(super) const KINDS: [(&str, &str); 18] = [
     ("Node", ""),
     ("Pod", ""),
     ("Namespace", ""),
@@ -53,6 +53,7 @@ pub(super) const KINDS: [(&str, &str); 17] = [
     ("StatefulSet", "apps"),
     ("DaemonSet", "apps"),
     ("Job", "batch"),
+    ("CronJob", "batch"),
     ("PodDisruptionBudget", "policy"),
     ("PriorityClass", "scheduling.k8s.io"),
     ("StorageClass", "storage.k8s.io"),

@@ -52,10 +52,15 @@ impl Spec {
             let owner = object.owner()?.map_or_else(|| object.kind.clone(), |owner| owner.kind);
             return Self::read(object, object.node, owner).map(Some);
         }
-        let Some(node) = value_at(object.node, &["spec", "template"]) else { return Ok(None) };
+        let path: &[&str] = if object.kind == "CronJob" {
+            &["spec", "jobTemplate", "spec", "template"]
+        } else {
+            &["spec", "template"]
+        };
+        let Some(node) = value_at(object.node, path) else { return Ok(None) };
         Self::read(object, node, object.kind.clone())
             .map(Some)
-            .map_err(|error| error.with_parent_key("template").with_parent_key("spec"))
+            .map_err(|error| path.iter().rfold(error, |error, key| error.with_parent_key(key)))
     }
 
     /// Reads the spec from `node`, the parsed document tree of a Pod or a pod template.

@@ -124,6 +124,7 @@ static SPEC: Shape = Fields(&[
     // Workloads.
     ("replicas", &Plain),
     ("template", &OBJECT_SHAPE),
+    ("jobTemplate", &OBJECT_SHAPE),
     ("strategy", &STRATEGY),
     ("updateStrategy", &STRATEGY),
     ("podManagementPolicy", &Plain),

@@ -34,6 +34,19 @@ spec: {containers: [{resources: {requests: {cpu: 500}}}]}";
 }
 
 #[test]
+fn a_cron_job_counts_among_the_workloads_of_a_manifest() {
+    let manifest = "kind: Pod
+metadata: {name: front}
+spec: {containers: [{resources: {requests: {cpu: 1}}}]}
+---
+kind: CronJob
+metadata: {name: report}
+spec: {jobTemplate: {spec: {template: {spec: {containers: [{resources: {requests: {cpu: 9}}}]}}}}}";
+    let capacity = cluster(&[node("n1", 8, 8)]).capacity_for_manifest(&file(manifest)).unwrap();
+    assert_eq!((capacity.pod.as_str(), capacity.count), ("default/report", 0));
+}
+
+#[test]
 fn limit_ranges_and_quotas_apply_to_a_new_pod() {
     let items = [
         node("n1", 8, 8),
