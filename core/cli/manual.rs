@@ -23,8 +23,8 @@ pub const TEST_HELP: &str = "\
 The program runs with your permissions, and not in a sandbox. Only a .js file
 for a Raft challenge is confined: it reaches no file and no network.
 
-A Raft challenge takes --walks, --site, --json and --hang-timeout. It exits with
-1 whenever the stage is not passed. See /manual/en/own-raft.html.";
+A Raft challenge takes --walks, --no-speed-rules, --site, --json and --hang-timeout.
+It exits with 1 whenever the stage is not passed. See /manual/en/own-raft.html.";
 
 pub const NODE_HELP: &str = "\
 The node serves the workload lin-kv on standard input and output, and opens no

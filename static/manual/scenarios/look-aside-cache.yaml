@@ -11,7 +11,7 @@ workload:
     threads: 20
     on_crash: fail
     admit: {token_bucket: {rate: 200}}
-    calls: [cache, {class: db, on_miss: cache, connections: 2}]
+    calls: [cache, {class: db, on_miss: cache, connections: 2, optional: true}]
   - {class: search, tier: page, arrivals: {poisson: {rate: 5}}, service: {fixed: 20ms}}
   - {class: cache, nodes: [cache], service: {fixed: 1ms}, cache: {capacity: 100, warm: true}}
   - class: db
