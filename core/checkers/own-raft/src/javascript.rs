@@ -233,6 +233,8 @@ impl Script {
         let line = self.perform(Operation::EndlessLine, "", TICKS_OF_HARNESS);
         match line.ok().and_then(|line| line.parse().ok()) {
             Some(line) => CodeError { kind: CodeErrorKind::EndlessLoop, line: Some(line), ..error },
+            // The builds differ in what they can still show once their memory is used up.
+            None if error.kind == CodeErrorKind::Memory => CodeError::of(CodeErrorKind::Memory),
             None => error,
         }
     }
