@@ -5,8 +5,8 @@ task:
 hints:
   - en: "Nothing ends before 80 s, so it is not enough to choose who goes next. But a rule that always favours new or short tasks stops all of vision's work."
     zh: "80 秒之前没有任务结束，所以光决定下一个轮到谁是不够的。可是一味照顾新任务或短任务，又会让视觉组的工作全部中断。"
-  - en: "Counted in processors, vision has no more than its half. Choose the rule that counts memory too, let it take a share back, and apply it before speech arrives."
-    zh: "只数处理器的话，视觉组并没有超过自己的一半。请选择把内存也算在内的规则，允许它收回份额，并在语音组到来之前应用。"
+  - en: "A rule that counts only processors takes too little back from vision. Choose the rule that counts memory too, let it take a share back, and apply it before speech arrives."
+    zh: "只数处理器的话，从视觉组收回的资源太少。请选择把内存也算在内的规则，允许它收回份额，并在语音组到来之前应用。"
 scenario:
   version: 1
   title: Two teams, and no memory left

@@ -3,7 +3,7 @@ task:
   en: "The cluster was moving from n1, n2, n3 to n3, n4, n5, n6, n7 when the power failed. Every log ends with the joint configuration. n1 and n4 are back, and there is power for only 2 more nodes. Restart the right ones, so that the change is completed."
   zh: "集群正从 n1、n2、n3 变更为 n3、n4、n5、n6、n7，突然停电了。每份日志的最后一个条目都是联合配置。n1 和 n4 已经恢复，电力只够再启动 2 个节点。请选对节点并重启，使变更得以完成。"
 hints:
-  - {en: "4 of the 7 nodes are not enough by themselves. A candidate needs 2 of the old 3, and also 3 of the new 5.", zh: "7 个节点中有 4 个在运行还不够。候选人既要得到旧配置 3 票中的 2 票，又要得到新配置 5 票中的 3 票。"}
+  - {en: "Not every choice of 4 nodes will do. A candidate needs 2 of the old 3, and also 3 of the new 5.", zh: "并非任意 4 个节点都行。候选人既要得到旧配置 3 票中的 2 票，又要得到新配置 5 票中的 3 票。"}
   - {en: "You lack 1 old vote and 2 new ones. Which node counts on both sides?", zh: "还缺旧配置的 1 票和新配置的 2 票。哪个节点两边都算？"}
 scenario:
   version: 1
