@@ -3,8 +3,8 @@ task:
   en: "The vision team holds half of the processors and all of the memory. The speech team arrives at 20 s, and each of its tasks needs 2 processors and a little memory. Choose a queue policy under which both teams get on."
   zh: "视觉组（vision）占着一半处理器和全部内存。语音组（speech）在第 20 秒到来，每个任务需要 2 个处理器和少量内存。请选择一种排队规则，让两个组都有进展。"
 hints:
-  - en: "Nothing ends before 80 s, so it is not enough to choose who goes next. But a rule that always favours new or short tasks stops all of vision's work."
-    zh: "80 秒之前没有任务结束，所以光决定下一个轮到谁是不够的。可是一味照顾新任务或短任务，又会让视觉组的工作全部中断。"
+  - en: "Nothing ends before 80 s, so it is not enough to choose who goes next. But a rule that lets every new or short task preempt the others stops all of vision's work."
+    zh: "80 秒之前没有任务结束，所以光决定下一个轮到谁是不够的。可是如果新任务或短任务总能抢占别的任务，视觉组的工作又会全部中断。"
   - en: "A rule that counts only processors takes too little back from vision. Choose the rule that counts memory too, let it take a share back, and apply it before speech arrives."
     zh: "只数处理器的话，从视觉组收回的资源太少。请选择把内存也算在内的规则，允许它收回份额，并在语音组到来之前应用。"
 scenario:
