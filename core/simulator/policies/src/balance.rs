@@ -61,8 +61,8 @@ pub struct NodeState {
     pub removed: bool,
     /// Whether the node is in service and believed to be up.
     pub up: bool,
-    /// Whether the node can be chosen now: it is in service, is believed to be up, and has free
-    /// capacity.
+    /// Whether the node can be chosen now: it is in service, is believed to be up, and the task
+    /// fits into [`Self::free`].
     pub eligible: bool,
     /// Relative share of the work that the node should get; at least 1.
     pub weight: u32,
@@ -78,7 +78,9 @@ pub struct NodeState {
     pub region: RegionId,
     /// The node's total resources.
     pub capacity: Resources,
-    /// The resources not assigned to any task.
+    /// The resources that are not reserved. Containers always reserve resources, but tasks do so
+    /// only under late binding. Under early binding, which is the default, judge a node's load by
+    /// [`Self::active`] or [`Self::backlog`].
     pub free: Resources,
 }
 
