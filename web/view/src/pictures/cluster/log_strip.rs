@@ -30,7 +30,13 @@ pub fn draw(svg: &mut SvgBuilder, canvas: &Canvas, area: Area) {
     let cells = area.split_left(HEADING_WIDTH, 0.0).1.split_top(LABEL_HEIGHT, 0.0).1;
     let column_count = (cells.width / COLUMN_PITCH).max(1.0) as u64;
     let Some(longest) = logs.rows.iter().max_by_key(|row| row.last_index) else { return };
-    let first = (longest.last_index + SPARE_COLUMNS).saturating_sub(column_count) + 1;
+    let mut first = (longest.last_index + SPARE_COLUMNS).saturating_sub(column_count) + 1;
+    // A former leader may have a long tail of uncommitted entries. That tail is cut off, so that
+    // the last entry of the present leader stays in sight.
+    if let Some(leader) = frame.effective_leader() {
+        first = first.min(leader.replica.last_index.0.max(1));
+    }
+
     let indexes = first..first + column_count;
     let x_of = |index: u64| cells.x + COLUMN_PITCH * (index - first) as f64;
     let pitch = cells.height / logs.rows.len() as f64;

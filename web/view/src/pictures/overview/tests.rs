@@ -81,10 +81,18 @@ fn check_node(drawn: &Element, frame: &Frame, node: &ControlView) -> Result<(), 
         let count = run.children[0].attribute("d").unwrap().matches('M').count();
         terms.extend(std::iter::repeat_n(number(run, "data-term") as u64, count));
     }
+
+    // A row without an empty cell is cut off. It then begins at the leader's last entry.
+    let mut last_drawn = node.replica.last_index.0;
+    if row.children.iter().all(|run| run.attribute("data-term").is_some()) {
+        let leader = frame.effective_leader().ok_or("the end of the log")?;
+        last_drawn = leader.replica.last_index.0 + terms.len() as u64 - 1;
+    }
+
     let world = frame.world();
     let log = world.replica_log(node.id).unwrap();
     for (distance, term) in terms.iter().rev().enumerate() {
-        let index = Index(node.replica.last_index.0 - distance as u64);
+        let index = Index(last_drawn - distance as u64);
         let real = if is_down { log.term_on_disk(index) } else { log.term_in_memory(index) };
         ensure(real.map(|it| it.0) == Some(*term), "a term in the log")?;
     }
@@ -189,6 +197,41 @@ fn picture_and_sentence_are_true_under_random_crashes_and_bursts() {
             }
         }
     }
+}
+
+#[test]
+fn the_leaders_log_stays_in_sight_beside_the_long_tail_of_a_former_leader() {
+    // The leader appends two bursts that no follower receives, and crashes.
+    let mut player = open();
+    let frame = player.frame();
+    let former = frame.leader().unwrap().name.clone();
+    let followers: Vec<_> = frame.view.control.iter().filter(|node| node.name != former).collect();
+    for node in &followers {
+        player.apply_input(Input::Crash(node.name.clone())).unwrap();
+    }
+    for _ in 0..2 {
+        player.apply_input(overview_burst(&frame).unwrap()).unwrap();
+    }
+    step(&mut player);
+    player.apply_input(Input::Crash(former)).unwrap();
+    for node in &followers {
+        player.apply_input(Input::Restart(node.name.clone())).unwrap();
+    }
+
+    let mut lag_max = 0;
+    for _ in 0..500 {
+        player.seek(player.target_time() + Duration::from_millis(20));
+        let frame = player.frame();
+        assert_eq!(check_picture(&drawing(&frame, SIZES[1]), &frame), Ok(()));
+        if let Some(leader) = frame.effective_leader() {
+            for node in &frame.view.control {
+                let lag = node.replica.last_index.0.saturating_sub(leader.replica.last_index.0);
+                lag_max = lag_max.max(lag);
+            }
+        }
+    }
+    // The strip has 6 columns at this size.
+    assert!(lag_max > 6, "{lag_max}");
 }
 
 #[test]
