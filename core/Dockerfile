@@ -1,6 +1,6 @@
 # The command line as one static file, for the parts of a sweep. From the repository's root:
 #   docker build -f core/Dockerfile -t registry.example.org/switchyard:1 .
-FROM rust:1.95-alpine AS build
+FROM rust:1.100-alpine AS build
 RUN apk add --no-cache musl-dev
 WORKDIR /source
 COPY . .

@@ -24,6 +24,9 @@ jobs:
         ~/.cache/switchyard
     steps:
       - uses: actions/checkout@v7
+      - uses: actions/setup-node@v6
+        with:
+          node-version: 26
       - id: cache
         uses: actions/cache/restore@v6
         with:

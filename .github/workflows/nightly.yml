@@ -14,6 +14,9 @@ jobs:
     timeout-minutes: 360
     steps:
       - uses: actions/checkout@v7
+      - uses: actions/setup-node@v6
+        with:
+          node-version: 26
       - run: sudo apt-get update && sudo apt-get install --yes pandoc prometheus valgrind webkit2gtk-driver xvfb
       - run: cargo install --locked trunk@0.21.14
       - run: .ci/run --all

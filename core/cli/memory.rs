@@ -104,7 +104,7 @@ pub fn limit_hint() -> impl fmt::Display {
 
 /// Allows `bytes` more bytes on top of the limit.
 pub fn allow_extra_bytes(bytes: u64) {
-    let _ = ALLOWANCE.fetch_update(Relaxed, Relaxed, |allowed| Some(allowed.saturating_add(bytes)));
+    let _ = ALLOWANCE.try_update(Relaxed, Relaxed, |allowed| Some(allowed.saturating_add(bytes)));
 }
 
 /// Allows an extra eighth of the limit for each thread after the first. Must be called before

@@ -66,7 +66,7 @@ const WORDS = {
   restore: ["Back to my table", "回到我的任务表"],
 };
 
-/** @type {(keyof WORDS)[]} */
+/** @type {(keyof typeof WORDS)[]} */
 export const COLUMNS = ["name", "period", "wcet", "deadline", "offset", "blocking", "priority"];
 
 export const blankRow = () => COLUMNS.map(() => "");
@@ -77,7 +77,7 @@ export const practiceKey = (/** @type {Policy} */ policy) => (policy === "edf" ?
 /**
  * Returns the words with the key `name`, with `values` in their placeholders.
  * @param {Page} page
- * @param {keyof WORDS} name
+ * @param {keyof typeof WORDS} name
  * @param {(string | number)[]} values
  */
 export function words(page, name, ...values) {
@@ -101,7 +101,7 @@ export function element(tag, attributes = {}, ...children) {
 /**
  * Creates a button with the words `name`, which is also part of its test ID.
  * @param {Page} page
- * @param {keyof WORDS} name
+ * @param {keyof typeof WORDS} name
  * @param {() => unknown} action
  */
 export function button(page, name, action, className = "plain boxed") {

@@ -2,10 +2,10 @@
 // for WebAssembly. Each program is fetched when it is first named.
 const ADDRESSES = { module: "../module/switchyard.js", questions: "../questions/questions.js", clocks: "../clocks/clocks.js" };
 
-/** @type {Partial<Record<keyof ADDRESSES, Promise<any>>>} */
+/** @type {Partial<Record<keyof typeof ADDRESSES, Promise<any>>>} */
 const programs = {};
 
-/** @param {keyof ADDRESSES} name */
+/** @param {keyof typeof ADDRESSES} name */
 async function load(name) {
   const program = await import(new URL(ADDRESSES[name], import.meta.url).href);
   await program.default();
@@ -24,7 +24,7 @@ async function classText(file) {
 
 /**
  * Returns the reply to a request. A request without a call only loads the program.
- * @param {{name: keyof ADDRESSES, call?: string, options: any}} request
+ * @param {{name: keyof typeof ADDRESSES, call?: string, options: any}} request
  */
 async function replyTo({ name, call, options }) {
   let program;

@@ -55,7 +55,7 @@ impl Program {
         ensure!(is_wasm || is_executable(&path), "{name} is not executable: run chmod +x on it");
         ensure!(
             !is_wasm || find_on_path("node".as_ref()).is_some(),
-            "{name} is WebAssembly, which needs Node 20 or later"
+            "{name} is WebAssembly, which needs Node 26 or later"
         );
         Ok(Self { path, arguments: arguments.to_vec(), is_wasm, preloads })
     }

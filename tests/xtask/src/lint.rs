@@ -1,6 +1,10 @@
 //! `cargo xtask lint`: formatters, linters and type checkers.
 
-use std::{path::Path, process::Command};
+use std::{
+    fs,
+    path::{Path, PathBuf},
+    process::Command,
+};
 
 use anyhow::Result;
 
@@ -168,9 +172,29 @@ fn lint_javascript(checks: &mut Checks) {
     let Some(codemirror) = codemirror else {
         return checks.report_missing_program("checking the editor", "npm");
     };
+    let Some(project) =
+        checks.step("the editor's project", || write_editor_project(root, &codemirror))
+    else {
+        return;
+    };
     let mut types = node(tools::TYPESCRIPT);
-    types.args(["--project", "static/editor", "--baseUrl"]).arg(codemirror);
+    types.arg("--project").arg(project);
     checks.check("the types of the editor", types);
+}
+
+/// Writes a TypeScript project that extends the editor's own with the folder of its packages, and
+/// returns its path. The packages are outside the checkout, and `tsc` has no flag that names them.
+fn write_editor_project(root: &Path, packages: &Path) -> Result<PathBuf> {
+    let project = serde_json::json!({
+        "extends": root.join("static/editor/tsconfig.json"),
+        "compilerOptions": { "paths": { "*": [packages.join("*")] } },
+    });
+
+    let folder = target_dir(root);
+    let path = folder.join("editor-tsconfig.json");
+    fs::create_dir_all(&folder)?;
+    fs::write(&path, project.to_string())?;
+    Ok(path)
 }
 
 fn lint_python(checks: &mut Checks) {

@@ -43,11 +43,11 @@ pub const TYPESCRIPT: &str = "typescript/lib/tsc.js";
 /// so `tests/package.json` names it too.
 const BINARYEN: &str = "121";
 /// The PyPI packages that lint and type-check the Python code.
-const PYTHON_CHECKERS: [&str; 2] = ["ruff==0.17.8", "mypy==2.5.0"];
+const PYTHON_CHECKERS: [&str; 2] = ["ruff==0.17.9", "mypy==2.5.0"];
 /// Version of Python-Markdown, which most Python site generators use to render Markdown.
-const PYTHON_MARKDOWN: &str = "3.11.4";
+const PYTHON_MARKDOWN: &str = "3.11.5";
 /// The PyPI package that builds the wheel.
-const MATURIN: &str = "maturin==1.17.2";
+const MATURIN: &str = "maturin==1.17.3";
 /// The Rust target triple for browsers.
 pub const WASM_TARGET: &str = "wasm32-unknown-unknown";
 

@@ -2,7 +2,7 @@
 
 use anyhow::{Context as _, Result, ensure};
 use resvg::tiny_skia::{Pixmap, Transform};
-use resvg::usvg::{Options, Tree};
+use resvg::usvg::{FontdbResolver, Options, Resolvers, Tree, fontdb};
 
 /// Output pixels per CSS pixel along each axis, enough for print and high-density screens.
 pub const SCALE: u32 = 2;
@@ -33,14 +33,20 @@ pub fn png(svg: &str) -> Result<Vec<u8>> {
 }
 
 fn parse(svg: &str) -> Result<Tree> {
-    let mut options = Options::default();
-    let fonts = options.fontdb_mut();
+    let fonts = FontdbResolver::new(load_fonts);
+    let resolvers = Resolvers { font: &fonts, ..Resolvers::default() };
+    Tree::from_str(&resolve_css_vars(svg), &Options::default(), &resolvers)
+        .context("the picture cannot be read back")
+}
+
+fn load_fonts() -> fontdb::Database {
+    let mut fonts = fontdb::Database::new();
     // The first matching face wins, so an installed version of Inter changes nothing.
     for file in FONT_FILES {
         fonts.load_font_data(file.to_vec());
     }
     fonts.load_system_fonts();
-    Tree::from_str(&resolve_css_vars(svg), &options).context("the picture cannot be read back")
+    fonts
 }
 
 /// Replaces CSS variables with their fallback values: `var(--ink, #123456)` becomes `#123456`.
@@ -69,7 +75,7 @@ mod tests {
                 "<svg xmlns='http://www.w3.org/2000/svg' font-family=\"{FONT_FAMILY}\">\
                  <text y='20' font-size='20' font-weight='{weight}'>{text}</text></svg>"
             );
-            let drawn = f64::from(parse(&svg).unwrap().root().bounding_box().width());
+            let drawn = f64::from(parse(&svg).unwrap().root().bounding_box().unwrap().width());
             assert!((drawn - font.width(text)).abs() < 0.5, "{drawn} px at weight {weight}");
         }
     }

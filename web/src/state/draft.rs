@@ -257,7 +257,7 @@ fn read_versions(id: &DraftId, value: Option<&Rc<str>>, earlier: Option<&Rc<str>
     if id.base.is_some() {
         let texts: Vec<String> =
             value.and_then(|json| serde_json::from_str(json).ok()).unwrap_or_default();
-        for pair in texts.chunks_exact(2) {
+        for pair in texts.as_chunks::<2>().0 {
             versions.push(Version { base: pair[0].as_str().into(), text: pair[1].as_str().into() });
         }
         return versions;

@@ -302,7 +302,7 @@ mod tests {
         let data = svg.elements[0].attribute("d").unwrap_or_default();
         let numbers: Vec<f64> =
             data.split(['M', 'L', ' ']).filter_map(|part| part.parse().ok()).collect();
-        let points: Vec<_> = numbers.chunks_exact(2).collect();
+        let (points, _) = numbers.as_chunks::<2>();
         assert!(points.len() > 10, "{points:?}");
         assert!(points.iter().all(|point| (10.0..=40.0).contains(&point[0])), "{points:?}");
         assert!(points.iter().all(|point| (20.0..=28.0).contains(&point[1])), "{points:?}");

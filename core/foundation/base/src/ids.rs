@@ -32,41 +32,59 @@ macro_rules! id {
 
 id!(
     /// A task, numbered in the order of arrival.
-    TaskId, u32, "T"
+    TaskId,
+    u32,
+    "T"
 );
 id!(
     /// A request of a client, numbered in the order in which they began.
-    RequestId, u32, "R"
+    RequestId,
+    u32,
+    "R"
 );
 id!(
     /// A worker node, numbered in the order in which nodes joined.
-    NodeId, u16, "w"
+    NodeId,
+    u16,
+    "w"
 );
 id!(
     /// A class of tasks: one source of the workload, one colour on the page.
-    ClassId, u16, "class"
+    ClassId,
+    u16,
+    "class"
 );
 id!(
     /// A tenant, who owns tasks.
-    TenantId, u16, "tenant"
+    TenantId,
+    u16,
+    "tenant"
 );
 id!(
     /// A region of the network.
-    RegionId, u16, "region"
+    RegionId,
+    u16,
+    "region"
 );
 
 id!(
     /// A service: a set of identical containers.
-    ServiceId, u16, "service"
+    ServiceId,
+    u16,
+    "service"
 );
 id!(
     /// A container, numbered in the order in which they were recorded.
-    ContainerId, u32, "c"
+    ContainerId,
+    u32,
+    "c"
 );
 
 id!(
     /// A replica of the control plane; below `consensus::REPLICAS_MAX`.
-    ReplicaId, u8, "s"
+    ReplicaId,
+    u8,
+    "s"
 );
 
 /// The number of an event in its trace, counted from 0. The same run gives the same numbers on

@@ -42,10 +42,9 @@ type Interpreter = fn(Request<'_>) -> Reply;
 /// Sends `request` through the serialised remote protocol, as the web page does.
 fn serve_serialised(request: Request<'_>) -> Reply {
     let send = |message: &remote::Message<'_>| {
-        let request_bytes = postcard::to_allocvec(message).unwrap();
+        let request_bytes = postcard::to_vec(message).unwrap();
         let reply_bytes =
-            postcard::to_allocvec(&serve_remote(postcard::from_bytes(&request_bytes).unwrap()))
-                .unwrap();
+            postcard::to_vec(&serve_remote(postcard::from_bytes(&request_bytes).unwrap())).unwrap();
         SENT.set(SENT.get() + request_bytes.len() + reply_bytes.len());
         postcard::from_bytes(&reply_bytes).ok()
     };

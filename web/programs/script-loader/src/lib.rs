@@ -141,7 +141,7 @@ impl Instance {
             let buffer = Reflect::get(&self.memory, &self.buffer_key).ok()?;
             Some(Uint8Array::new_with_byte_offset_and_length(&buffer, address, length))
         };
-        let request = postcard::to_allocvec(message).ok()?;
+        let request = postcard::to_vec(message).ok()?;
         bytes(call_export(reserve, request.len() as u32)?, request.len() as u32)?
             .copy_from(&request);
         let length = call_export(serve, 0)?;

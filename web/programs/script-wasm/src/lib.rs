@@ -26,8 +26,8 @@ pub extern "C" fn reserve(length: usize) -> *mut u8 {
 #[unsafe(no_mangle)]
 pub extern "C" fn serve() -> usize {
     MESSAGE.with_borrow_mut(|message| {
-        let reply = postcard::from_bytes(message).map(switchyard_script::serve_remote);
-        *message = reply.and_then(|reply| postcard::to_allocvec(&reply)).unwrap_or_default();
+        let reply = postcard::from_bytes(message).ok().map(switchyard_script::serve_remote);
+        *message = reply.and_then(|reply| postcard::to_vec(&reply).ok()).unwrap_or_default();
         message.len()
     })
 }

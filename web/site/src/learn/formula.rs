@@ -23,8 +23,8 @@ pub fn typeset_book(mut book: Book) -> Result<Book> {
 /// # Errors
 /// Returns an error for the first invalid formula.
 pub fn typeset(markdown: &str) -> Result<String> {
-    let converter =
-        LatexToMathML::new(MathCoreConfig::default()).map_err(|error| anyhow!("{error:?}"))?;
+    let converter = LatexToMathML::new(MathCoreConfig::default(), Vec::new())
+        .map_err(|error| anyhow!("{error:?}"))?;
     replace_formulas(markdown, |latex, display| {
         let converted = converter
             .convert_with_local_state(latex, display)

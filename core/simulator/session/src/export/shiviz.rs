@@ -168,11 +168,11 @@ mod tests {
     /// regular expression, in JavaScript.
     fn read(text: &str) -> Vec<(String, String, Clock)> {
         let lines: Vec<&str> = text.lines().skip(2).collect();
-        let entry = |pair: &[&str]| {
+        let entry = |pair: &[&str; 2]| {
             let (host, clock) = pair[1].split_once(' ').unwrap();
             (pair[0].to_owned(), host.to_owned(), serde_json::from_str(clock).unwrap())
         };
-        lines.chunks_exact(2).map(entry).collect()
+        lines.as_chunks().0.iter().map(entry).collect()
     }
 
     fn log(scenario: &str) -> Vec<(String, String, Clock)> {

@@ -231,9 +231,9 @@ fn the_values_that_can_be_chosen_equal_a_search_of_all_futures() {
         let text = case.text();
         let outlook = solve(&text).outlook.unwrap();
         // A ballot that the run does not use may have any proposer.
-        for ballot in 1..=BALLOTS {
+        for (ballot, wish) in case.model.wishes.iter_mut().enumerate().skip(1) {
             if !text.contains(&format!("P{ballot}:")) {
-                case.model.wishes[ballot] = ANY;
+                *wish = ANY;
             }
         }
 

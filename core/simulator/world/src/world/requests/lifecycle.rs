@@ -56,7 +56,7 @@ pub(super) struct Request {
     pub deadline: Time,
     pub attempts: u32,
     /// The attempts that the client waits for.
-    pub live_attempts: SmallVec<[TaskId; 2]>,
+    pub live_attempts: SmallVec<TaskId, 2>,
     /// The replica that the next attempt avoids, because the previous one failed there.
     pub failed_host: Option<Host>,
     /// The cache entry that the answer fills, if the request is an asynchronous call.
