@@ -9,6 +9,7 @@ use switchyard_base::policy::Family;
 use switchyard_policies::place::{Place, PlacePolicy};
 use switchyard_scenario::{Input, Scenario, Step};
 use switchyard_support::growth::{MeasuredPolicy, assert_cost_scales, counted, queue_lengths};
+use switchyard_support::scope::is_full_run;
 use switchyard_trace::trace::{DecisionCandidate, Event, EventKind, Sink};
 use switchyard_world::world::World;
 
@@ -38,8 +39,11 @@ workload: [{{arrivals: {{poisson: {{rate: 10000}}}}, service: {{uniform: {{low: 
     world
 }
 
+/// Returns the policies to measure. The graph planners are measured only with `--all`, because
+/// their plan for 10,000 tasks takes minutes under Valgrind.
 fn policies() -> impl Iterator<Item = PlacePolicy> {
-    Place::TABLE.iter().filter_map(|entry| PlacePolicy::new(entry.key))
+    let all = Place::TABLE.iter().filter_map(|entry| PlacePolicy::new(entry.key));
+    all.filter(|policy| is_full_run() || !policy.build().plans_graph())
 }
 
 /// Runs the placements whose instructions `no_cost_bends_upwards` counts. `assert_cost_scales` runs
