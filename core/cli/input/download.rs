@@ -47,8 +47,12 @@ fn files(path: &str) -> Result<Vec<File>> {
             // affect the other students.
             let size = bytes.as_ref().ok().filter(|bytes| !is_archive(bytes)).map_or(0, Vec::len);
             budget.charge(1, size as u64).context("the folder is refused")?;
+
+            // Students are told apart by their paths, so all must begin alike. `entry.path()` keeps
+            // the ending of `class/.` or `class//` only for the first student.
+            let file_path = Path::new(path).join(entry.relative_path());
             files.extend(budget.unpack_if_archive(File {
-                path: entry.path().to_string_lossy().replace(MAIN_SEPARATOR, "/"),
+                path: file_path.to_string_lossy().replace(MAIN_SEPARATOR, "/"),
                 bytes,
             }));
         }

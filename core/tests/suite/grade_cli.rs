@@ -70,6 +70,20 @@ fn codes_of_a_design_brief_are_verified_and_graded() {
 }
 
 #[test]
+fn students_are_named_by_their_folders_however_the_path_of_the_class_ends() {
+    folder_with_files("endings/class/ada", &[("queue.rhai", SRTF)]);
+    folder_with_files("endings/class/bob", &[("queue.rhai", SJF)]);
+    let folder = folder_with_files("endings", &[]);
+
+    for path in ["class", "class/", "class/.", "class//"] {
+        let (_, text) = grade(&folder, &["write-shortest", path, "--format", "csv"]);
+        let submissions = text.lines().skip(1).filter_map(|line| line.split(',').next());
+        let students: Vec<_> = submissions.filter_map(|name| name.rsplit('/').next()).collect();
+        assert_eq!(students[..2], ["ada", "bob"], "{path}: {text}");
+    }
+}
+
+#[test]
 fn a_hundred_submissions_are_graded_and_a_parser_reads_the_junit_file() {
     let scripts_and_failure_counts =
         [(SRTF, "0"), (SJF, "1"), (FCFS, "2"), (ENDLESS, "2"), ("def key(task, now):", "2")];
