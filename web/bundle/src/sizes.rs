@@ -33,7 +33,7 @@ const ENGINE_MAX: usize = 2_610_000;
 /// The gzip budget of the ES module's wasm and script. They contain the whole simulator and the
 /// exercises, as the web worker does, plus the conversion to JavaScript objects. A page fetches
 /// them only when it needs a simulation.
-const MODULE_MAX: usize = 3_090_000;
+const MODULE_MAX: usize = 2_800_000;
 /// The gzip budget of the program of the laboratory (the page for experiments and operation
 /// histories), which contains no simulator code.
 const LAB_PAGE_MAX: usize = 208_000;
