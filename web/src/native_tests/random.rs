@@ -1,7 +1,7 @@
 //! Seeded random sequences of commands and work, mixed with reloads, Back, Forward, a second tab and
 //! a failing storage.
 //!
-//! `SEEDS=0..10000 cargo test -p switchyard-web -p switchyard-features --lib random_sequences` plays
+//! `SEEDS=0..10000 cargo test -p switchyard-web -p switchyard-features -- random_sequences` plays
 //! a range of seeds. A failure prints its seed and its steps.
 
 use super::browser::{Browser, Profile};

@@ -47,7 +47,7 @@ use switchyard_base::candidate::{CandidateId, CandidateVerdict, DecisionCandidat
 use switchyard_base::clock::{Duration, Time};
 use switchyard_base::ids::{NodeId, RegionId, Resources, TaskId};
 use switchyard_base::policy::script::ScriptSupport;
-use switchyard_base::policy::{CUSTOM_INDEX, Entry, Extensible, Family, Policy};
+use switchyard_base::policy::{Entry, Extensible, Family, Policy};
 use switchyard_base::rng::Rng;
 
 /// The dispatcher's view of a node, derived from its record of assignments.
@@ -220,6 +220,9 @@ pub enum Outcome {
 /// ```
 pub trait Balancer: Send {
     /// Chooses one of the eligible nodes. Returns `None` only if no node is eligible.
+    ///
+    /// To explain its choice, a balancer calls [`Context::record_candidate`] once for each node
+    /// that it compares, including the chosen one. A built-in balancer must do so.
     fn pick(&mut self, cx: &mut Context, request: &Request, nodes: &[NodeState]) -> Option<NodeId>;
 
     /// Chooses like [`Balancer::pick`], given that only the nodes in `changed` differ from the
@@ -258,8 +261,8 @@ pub trait Balancer: Send {
     /// the balancer picks its node. Built-in balancers do not use it.
     fn set_next_item(&mut self, _item: &Item) {}
 
-    /// Returns whether a custom balancer may read [`NodeState::backlog`]. Returning `false` saves
-    /// a pass over the busy nodes before each pick, but backlogs then include work that is done.
+    /// Returns whether the balancer may read [`NodeState::backlog`]. Returning `false` saves a pass
+    /// over the busy nodes before each pick, but backlogs then include work that is done.
     fn reads_backlog(&self) -> bool {
         true
     }
@@ -284,13 +287,17 @@ pub struct Balance;
 /// A balancer with its parameters.
 pub type BalancePolicy = Policy<Balance>;
 
-/// Returns whether the balancer with this index in the table may read backlogs. Custom and scripted
-/// balancers, which have the highest indices, answer for themselves in [`Balancer::reads_backlog`].
+/// Returns whether the balancer with this index in the table may read backlogs. Such a balancer
+/// also hears of every outcome, and of the end of every task.
+///
+/// The balancers before `bandit`, except `greedy`, read no backlogs and take a faster path. All
+/// later indices answer for themselves in [`Balancer::reads_backlog`]. That covers custom and
+/// scripted balancers, and any balancer that is added at the end of the table.
 #[inline]
 pub fn may_read_backlog(index: usize) -> bool {
     const GREEDY: usize = BalancePolicy::index_of("greedy");
     const BANDIT: usize = BalancePolicy::index_of("bandit");
-    matches!(index, GREEDY | BANDIT | CUSTOM_INDEX..)
+    matches!(index, GREEDY | BANDIT..)
 }
 
 impl Extensible for Balance {}
@@ -332,4 +339,14 @@ impl Family for Balance {
         priority_failover::ENTRY,
         bandit::ENTRY,
     ];
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn a_balancer_added_at_the_end_of_the_table_gets_current_backlogs() {
+        assert!(may_read_backlog(Balance::TABLE.len()));
+    }
 }

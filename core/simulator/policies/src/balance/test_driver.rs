@@ -44,7 +44,11 @@ impl BalancerDriver {
             chosen.is_none_or(|chosen| nodes[chosen.index()].eligible),
             "only eligible nodes are chosen"
         );
-        assert_eq!(chosen.is_some(), !candidates.is_empty(), "a choice lists its candidates");
+        assert_eq!(
+            chosen.is_some(),
+            !candidates.is_empty(),
+            "a choice lists its candidates with `Context::record_candidate`"
+        );
         let candidate_ids: Vec<_> = candidates.iter().map(|candidate| candidate.who).collect();
         assert!(
             (1..candidate_ids.len())

@@ -515,7 +515,7 @@ impl Routing<'_> {
         };
 
         let router = &mut dispatcher.router;
-        // A run with calls has clients, so its built-in balancers learn from outcomes alone.
+        // A run with calls has clients, so a balancer on the fast path learns from outcomes alone.
         let hears_end = !self.setup.has_calls
             || matches!(pick.rule, Rule::Balance(index) if may_read_backlog(index.into()));
         let choice = hears_end.then_some(Choice { set: route.set, candidate: pick.balancer_id });
