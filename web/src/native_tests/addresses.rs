@@ -7,6 +7,7 @@ use crate::state::{Command, Dialog, Layout};
 use switchyard_api::clock::Time;
 use switchyard_api::jobs::table::Column;
 use switchyard_api::scenario::Input;
+use switchyard_api::session::BranchId;
 use switchyard_view::own_raft::RaftAddress;
 
 #[test]
@@ -74,6 +75,23 @@ fn a_scenario_that_merely_plays_keeps_its_name_until_the_user_acts() {
     browser.send(Command::ApplyInput(Input::Crash("n1".to_owned())));
     browser.wait();
     assert!(browser.common().player.is_playing());
+    assert_eq!(Browser::open(browser.url()).config(), browser.config());
+}
+
+#[test]
+fn the_address_follows_a_switch_of_branch_during_playback() {
+    let mut browser = Browser::open("play/");
+    browser.choose("leader-crash");
+    browser.send(Command::Fork);
+    browser.send(Command::ApplyInput(Input::Crash("n1".to_owned())));
+    browser.send(Command::Play(true));
+    browser.wait();
+    let with_crash = browser.config();
+
+    browser.send(Command::SwitchBranch(BranchId(0)));
+    browser.wait();
+    assert!(browser.common().player.is_playing());
+    assert_ne!(browser.config(), with_crash);
     assert_eq!(Browser::open(browser.url()).config(), browser.config());
 }
 

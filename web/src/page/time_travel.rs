@@ -19,6 +19,7 @@ impl Common {
     /// is open.
     pub(super) fn switch_branch(&mut self, branch: BranchId) {
         self.player.switch_branch(branch);
+        self.note_stale_address();
         self.program.follow_with_race(false, self);
     }
 
