@@ -55,7 +55,7 @@ fn random_sequences_lose_no_work() {
             let (first, end) = range.split_once("..").expect("SEEDS is a range, such as 0..100");
             first.parse().unwrap()..end.parse().unwrap()
         }
-        Err(_) => 0..quick_or_full(100, 2_000),
+        Err(_) => 0..quick_or_full(30, 2_000),
     };
 
     let mut failed_seeds = Vec::new();

@@ -2,6 +2,7 @@ use super::*;
 use switchyard_api::exercise::beat::{Level, Resemblance, ScoreKind, levels};
 use switchyard_api::rng::Rng;
 use switchyard_diagram::svg::Area;
+use switchyard_support::scope::quick_or_full;
 
 /// Returns the plays on the way to a random end. Half of the moves are the optimum's where those are
 /// possible, because uniform moves hardly ever earn two stars.
@@ -86,7 +87,7 @@ fn check_ending(play: &Play) {
 fn every_sentence_of_an_ending_agrees_with_its_boards() {
     for level in levels() {
         let mut rng = Rng::stream(1, level.key);
-        for _ in 0..200 {
+        for _ in 0..quick_or_full(40, 200) {
             check_ending(random_plays(level, &mut rng).last().unwrap());
         }
     }
