@@ -8,7 +8,7 @@ use stateright::Checker;
 use std::hash::Hash;
 use switchyard_explore::paxos::Paxos;
 use switchyard_explore::two_phase_commit::TwoPhaseCommit;
-use switchyard_explore::{SearchLimits, Model, explore};
+use switchyard_explore::{Model, SearchLimits, explore};
 
 /// The compared setups: `stateright` on its example model, our checker on our model, and our
 /// checker on the `stateright` model.
@@ -32,7 +32,8 @@ pub fn search(checker: &str, case: &str, threads: usize) -> u64 {
 }
 
 fn run_our_checker(model: &impl Model, threads: usize) -> u64 {
-    let report = explore(model, &SearchLimits { depth: None, states: u64::MAX, threads }, &mut |_| true);
+    let report =
+        explore(model, &SearchLimits { depth: None, states: u64::MAX, threads }, &mut |_| true);
     assert!(report.findings.iter().all(|finding| finding.holds(report.complete) == Some(true)));
     report.states
 }

@@ -1,8 +1,8 @@
 //! Metamorphic tests: runs whose results have a known relation, although neither result is known.
 //!
 //! A scheduler that makes a poor decision breaks no invariant, but it usually decides differently
-//! in a scenario that should be equivalent. Each relation draws a small [`case::Case`] or
-//! [`system::System`], with policies from the tables, and states its conditions in its doc comment.
+//! in a scenario that should be equivalent. Each relation draws a small `case::Case` or
+//! `system::System`, with policies from the tables, and states its conditions in its doc comment.
 
 mod batch;
 mod case;

@@ -1,7 +1,7 @@
 //! Adapts the page's sentences to the terminology of the running consensus protocol.
 //!
 //! The string catalogue uses Raft's "term" and its four roles. A protocol with
-//! [`Details`](switchyard_api::consensus::Details) has its own word for a leadership period (such as
+//! [`Details`] has its own word for a leadership period (such as
 //! "ballot" or "epoch"), its own role names and its own sentences for decisions.
 
 use crate::frame::Frame;
