@@ -17,14 +17,14 @@ use std::collections::{BinaryHeap, VecDeque};
 use std::hint::black_box;
 use switchyard::clock::{Duration, Time};
 use switchyard::dist::Sampler;
-use switchyard::event_queue::{EventQueue, EventRank};
 use switchyard::ids::Seq;
 use switchyard::rng::Rng;
 use switchyard::scenario::{Distribution, Scenario};
 use switchyard::session::EVENTS_MAX;
-use switchyard::stats::{ClassStats, TaskFlow, TaskSample};
 use switchyard::trace::Trace;
 use switchyard::world::World;
+use switchyard_api::event_queue::{EventQueue, EventRank};
+use switchyard_api::stats::{ClassStats, TaskFlow, TaskSample};
 
 const TASKS: u64 = 100_000;
 

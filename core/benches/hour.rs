@@ -13,11 +13,11 @@
 #![allow(missing_docs)]
 
 use std::hint::black_box;
-use switchyard::builtin;
 use switchyard::clock::Time;
 use switchyard::rng::Rng;
 use switchyard::scenario::{Input, Scenario};
 use switchyard::session::Session;
+use switchyard_api::builtin;
 
 const HOUR: u64 = 3_600_000_000;
 const MEMORY_MB_MAX: f64 = 200.0;

@@ -2,11 +2,10 @@
 
 use super::memory;
 use anyhow::ensure;
-use switchyard::scenario::{Input, Step};
-use switchyard::world::World;
 use switchyard_api::race;
-use switchyard_api::scenario::Intervention;
 use switchyard_api::scenario::model::Model;
+use switchyard_api::scenario::{Input, Step};
+use switchyard_api::world::World;
 
 /// The bytes of the memory limit budgeted for each waiting task. A task actually uses about half as
 /// much.
@@ -19,20 +18,19 @@ const EARLY_REJECTION_FACTOR: f64 = 4.0;
 /// Rejects in advance a run that [`check_waiting_tasks`] would abort: a source overloads the nodes
 /// with several times as many tasks as may wait, and nothing sheds load or adds nodes.
 pub fn check_offered_load(model: &Model) -> anyhow::Result<()> {
-    let may_grow = model.autoscale().is_some()
-        || model.script().iter().any(|step| matches!(step.input, Input::AddNode(_)));
-    let sets_load =
-        |step: &Step| matches!(step.input.intervention(), Some(Intervention::SetLoad { .. }));
-    let may_calm = model.script().iter().any(sets_load);
+    let may_grow = model.autoscale.is_some()
+        || model.script.iter().any(|step| matches!(step.input, Input::AddNode(_)));
+    let sets_load = |step: &Step| matches!(step.input, Input::SetLoad(_));
+    let may_calm = model.script.iter().any(sets_load);
     if may_grow || may_calm || model.has_clients() || model.queue_limit().value.is_some() {
         return Ok(());
     }
     for (source_index, source) in model.sources().enumerate() {
         let Some(rate) = source.mean_rate() else { continue };
-        let end = [source.end(), model.until()].into_iter().flatten().min();
+        let end = [source.end, model.until].into_iter().flatten().min();
         let seconds =
-            end.map_or(f64::INFINITY, |end| end.0.saturating_sub(source.start().0) as f64 / 1e6);
-        let tasks = (rate * seconds).min(source.limit().unwrap_or(u64::MAX) as f64);
+            end.map_or(f64::INFINITY, |end| end.0.saturating_sub(source.start.0) as f64 / 1e6);
+        let tasks = (rate * seconds).min(source.limit.unwrap_or(u64::MAX) as f64);
         if tasks < EARLY_REJECTION_FACTOR * waiting_max() as f64 {
             continue;
         }

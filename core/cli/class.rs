@@ -8,8 +8,8 @@ use anyhow::{Context as _, Error, Result};
 use clap::{Args, ValueEnum};
 use std::path::PathBuf;
 use std::process::ExitCode;
-use switchyard::class::GradedClass;
-use switchyard::hint;
+use switchyard_api::class::GradedClass;
+use switchyard_api::hint;
 use switchyard_api::internal::{Column, TextTable};
 use switchyard_office::{File, names_student};
 

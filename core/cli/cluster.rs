@@ -12,7 +12,7 @@ use std::fs;
 use std::io::Read as _;
 use std::path::{Path, PathBuf};
 use std::process::ExitCode;
-use switchyard::cluster::{
+use switchyard_api::cluster::{
     self, Change, DUMP_LIMIT, Explanation, File, LINK_PREFIX, NameHandling, Overview, Phrase,
     Sentence, Snapshot, WhatIf,
 };
@@ -241,7 +241,7 @@ fn read_file(source: &str) -> Result<File> {
     read.with_context(|| format!("{name} cannot be read"))?;
     if bytes.len() > DUMP_LIMIT {
         // An error about the wrong file type is more helpful than one about the size.
-        switchyard::import::UnsupportedFormat::reject_if_detected(&bytes)
+        switchyard_api::import::UnsupportedFormat::reject_if_detected(&bytes)
             .with_context(|| name.clone())?;
     }
     Ok(File { name, bytes })

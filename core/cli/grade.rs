@@ -35,9 +35,9 @@ use std::sync::atomic::{AtomicUsize, Ordering::Relaxed};
 use std::thread;
 use std::time::Duration;
 use submissions::Submission;
-use switchyard::class::{CellDamage, Notes, Ownership, Roster, Unread};
-use switchyard::exercise::{Assignment, beat, puzzle};
-use switchyard::markup::Lang;
+use switchyard_api::class::{CellDamage, Notes, Ownership, Roster, Unread};
+use switchyard_api::exercise::{Assignment, beat, puzzle};
+use switchyard_api::markup::Lang;
 use switchyard_office::File;
 
 /// The maximum number of files graded per student, starting from the last file.
@@ -278,7 +278,7 @@ fn report(options: &Options, sources: &[String]) -> Result<Report> {
 
     // A challenge is one of the Gossip Glomers, for which the student writes a node.
     #[cfg(unix)]
-    if let Some(challenge) = switchyard::lab::workbench::CHALLENGES
+    if let Some(challenge) = switchyard_laboratory::workbench::CHALLENGES
         .iter()
         .find(|challenge| challenge.name == options.exercise)
     {

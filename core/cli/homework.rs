@@ -8,10 +8,10 @@ use clap::{Args, ValueEnum};
 use std::io::{self, IsTerminal as _, Write as _};
 use std::path::PathBuf;
 use std::process::ExitCode;
-use switchyard::homework::{BankFormat, Homework, HomeworkOptions, HomeworkSubject};
-use switchyard::jobs::periodic::Policy;
-use switchyard::markup::Lang;
-use switchyard::scenario::AdmissionOrder;
+use switchyard_api::homework::{BankFormat, Homework, HomeworkOptions, HomeworkSubject};
+use switchyard_api::jobs::periodic::Policy;
+use switchyard_api::markup::Lang;
+use switchyard_api::scenario::AdmissionOrder;
 
 /// The flags that apply only to jobs that run once.
 const JOB_FLAGS: [&str; 14] = [

@@ -7,10 +7,11 @@ use clap::Args;
 use clap::error::ErrorKind;
 use std::path::{Path, PathBuf};
 use std::process::ExitCode;
-use switchyard::hint::spelling_hint;
-use switchyard::import::{FORMATS, Format, ImportedConfig};
-use switchyard::scenario::TEXT_LIMIT;
-use switchyard::{builtin, lab};
+use switchyard_api::builtin;
+use switchyard_api::hint::spelling_hint;
+use switchyard_api::import::{FORMATS, Format, Imported};
+use switchyard_api::scenario::TEXT_LIMIT;
+use switchyard_laboratory::{self as lab};
 
 #[derive(Args)]
 #[command(override_usage = "switchyard import [OPTIONS] [FORMAT] <FILE>...")]
@@ -41,15 +42,15 @@ pub fn import(options: &Options) -> Result<ExitCode> {
 
     let (format, files) = split_format(input::expand_patterns(&options.words));
     // `ignored` lists what the import left out. The notes are remarks for the user.
-    let ImportedConfig { config, ignored } = match (format, &files[..]) {
+    let Imported { scenario, ignored } = match (format, &files[..]) {
         (Some(_), [file]) if !Path::new(file).is_dir() => options.columns.import(format, file)?,
         _ => options
             .columns
             .load_combined_scenario(&files, &[])
-            .map(|loaded| ImportedConfig { config: loaded.config, ignored: loaded.notes })?,
+            .map(|loaded| Imported { scenario: loaded.scenario, ignored: loaded.notes })?,
     };
-    notes::report_run_notes(&ignored, config.notes());
-    let yaml = config.to_yaml();
+    notes::report_run_notes(&ignored, scenario.notes());
+    let yaml = scenario.to_yaml();
     if yaml.len() > TEXT_LIMIT {
         let size_mb = yaml.len().div_ceil(1_000_000);
         let limit_mb = TEXT_LIMIT / 1_000_000;
@@ -89,7 +90,7 @@ fn split_format(mut arguments: Vec<String>) -> (Option<Format>, Vec<String>) {
         Some(_) => format!("expected a file after {first}"),
         None if builtin_source(first).is_some() => format!("expected nothing after {first}"),
         None => {
-            let scenarios = builtin::ALL_SCENARIOS.iter().map(|(key, _)| *key);
+            let scenarios = builtin::SCENARIOS.iter().map(|(key, _)| *key);
             let known: Vec<_> = names.iter().copied().chain(scenarios).collect();
             format!(
                 "{first:?} is neither a file, nor a built-in scenario, nor one of the formats {}{}",

@@ -24,15 +24,13 @@ use question::LoadedQuestion;
 use std::fs::{self, File};
 use std::io::BufReader;
 use std::path::Path;
-use switchyard::builtin;
-use switchyard::clock::Time;
-use switchyard::import::table::ColumnMap;
-use switchyard::import::{
-    self, Format, ImportedConfig, InputStream, MachineSize, UnsupportedFormat,
-};
-use switchyard::link::{self, RunLink};
-use switchyard::race;
-use switchyard::scenario::{RunConfig, TEXT_LIMIT};
+use switchyard_api::builtin;
+use switchyard_api::clock::Time;
+use switchyard_api::import::table::ColumnMap;
+use switchyard_api::import::{self, Format, Imported, InputStream, MachineSize, UnsupportedFormat};
+use switchyard_api::link::{self, RunLink};
+use switchyard_api::race;
+use switchyard_api::scenario::{Scenario, TEXT_LIMIT};
 use switchyard_office::TableContent;
 use table::TableFile;
 
@@ -97,7 +95,7 @@ pub fn read_student_list(file: &str) -> Result<String> {
 }
 
 /// Converts `file` from `format` into a scenario.
-fn import(format: Format, file: &str) -> Result<ImportedConfig> {
+fn import(format: Format, file: &str) -> Result<Imported> {
     if matches!(format, Format::Csv | Format::Swf) {
         let map = ColumnMap::default();
         return TableFile::open(file, TableContent::Tasks(&map))?.import_rows(
@@ -106,7 +104,7 @@ fn import(format: Format, file: &str) -> Result<ImportedConfig> {
             MachineSize::FromLog,
         );
     }
-    let imported = import::open_config(Some(format), file, &read_bytes(file)?, &|path| {
+    let imported = import::open_with_loader(Some(format), file, &read_bytes(file)?, &|path| {
         read_relative(file, path)
     });
     imported.with_context(|| display_name(file))
@@ -205,7 +203,7 @@ impl Overrides {
 
 /// A scenario to run, with the additional information from its file or link.
 pub struct LoadedScenario {
-    pub config: RunConfig,
+    pub scenario: Scenario,
     /// Notes for the user, mainly about parts of the input that the scenario omits.
     pub notes: Vec<String>,
     /// The shared run to compare against, if the source is a link with a fingerprint and nothing is
@@ -225,18 +223,18 @@ pub struct SharedRun {
 }
 
 impl LoadedScenario {
-    fn new(config: RunConfig) -> Self {
-        Self { config, notes: Vec::new(), shared_run: None, lanes: Vec::new() }
+    fn new(scenario: Scenario) -> Self {
+        Self { scenario, notes: Vec::new(), shared_run: None, lanes: Vec::new() }
     }
 
-    fn from_parsed(config: RunConfig) -> Self {
-        memory::raise_limit_for_tasks(&config.scenario);
-        Self::new(config)
+    fn from_parsed(scenario: Scenario) -> Self {
+        memory::raise_limit_for_tasks(&scenario);
+        Self::new(scenario)
     }
 
-    fn from_imported(imported: ImportedConfig, overrides: &[(&str, &str)]) -> Result<Self> {
-        let ImportedConfig { config, ignored } = imported;
-        Ok(Self { notes: ignored, ..Self::new(with_overrides(config, overrides)?) })
+    fn from_imported(imported: Imported, overrides: &[(&str, &str)]) -> Result<Self> {
+        let Imported { scenario, ignored } = imported;
+        Ok(Self { notes: ignored, ..Self::new(with_overrides(scenario, overrides)?) })
     }
 }
 
@@ -254,13 +252,13 @@ fn scenario(
 
     if let Some(text) = builtin_text(source) {
         return Ok(LoadedScenario::new(
-            RunConfig::parse_with(text, overrides).with_context(|| source.to_owned())?,
+            Scenario::parse_with(text, overrides).with_context(|| source.to_owned())?,
         ));
     }
 
     if source != "-" && !Path::new(source).exists() {
-        let keys: Vec<_> = builtin::ALL_SCENARIOS.iter().map(|(key, _)| *key).collect();
-        let hint = switchyard::hint::spelling_hint(source, &keys);
+        let keys: Vec<_> = builtin::SCENARIOS.iter().map(|(key, _)| *key).collect();
+        let hint = switchyard_api::hint::spelling_hint(source, &keys);
         bail!(
             "there is no file {source:?}, and no built-in scenario of that name{hint}: see switchyard list scenario"
         );
@@ -273,7 +271,7 @@ fn scenario(
 
 /// Returns the source text of the built-in scenario `name`, unless a file has that name.
 pub fn builtin_text(name: &str) -> Option<&'static str> {
-    let (_, text) = builtin::ALL_SCENARIOS.iter().find(|(key, _)| *key == name)?;
+    let (_, text) = builtin::SCENARIOS.iter().find(|(key, _)| *key == name)?;
     // A built-in scenario takes precedence over a folder, because names such as `playground` are
     // common for folders. The folder can still be passed as `./playground`.
     (!Path::new(name).exists() || multi_file::is_folder(name)).then_some(text)
@@ -317,7 +315,7 @@ fn load_file(
 
     if bytes.len() > TEXT_LIMIT {
         return Ok(LoadedScenario::from_parsed(
-            import::open_long_config(&bytes, overrides).with_context(|| display_name(source))?,
+            import::open_long_scenario(&bytes, overrides).with_context(|| display_name(source))?,
         ));
     }
 
@@ -329,12 +327,13 @@ fn load_file(
     if import::format_of(name_for_detection, &text) == Some(Format::Scenario) {
         // Apply the overrides while parsing, so that errors keep their line numbers.
         return Ok(LoadedScenario::from_parsed(
-            RunConfig::parse_with(&text, overrides).with_context(|| display_name(source))?,
+            Scenario::parse_with(&text, overrides).with_context(|| display_name(source))?,
         ));
     }
 
-    let imported = import::open_config(None, source, &bytes, &|path| read_relative(source, path))
-        .with_context(|| display_name(source))?;
+    let imported =
+        import::open_with_loader(None, source, &bytes, &|path| read_relative(source, path))
+            .with_context(|| display_name(source))?;
     LoadedScenario::from_imported(imported, overrides)
 }
 
@@ -356,7 +355,7 @@ fn load_folder(
 /// script.
 fn load_link(source: &str, overrides: &[(&str, &str)]) -> Result<LoadedScenario> {
     let run_link = RunLink::decode(source)?;
-    let link = &run_link.link;
+    let link = &run_link;
     // Overrides change the run, so the link's fingerprint no longer applies.
     let shared_run = match link.fingerprint {
         Some(fingerprint) if overrides.is_empty() => {
@@ -371,12 +370,12 @@ fn load_link(source: &str, overrides: &[(&str, &str)]) -> Result<LoadedScenario>
     } else {
         vec![format!(
             "the link was made by version {}, this is {current_version}",
-            switchyard::hint::truncate_for_message(&link.engine)
+            switchyard_api::hint::truncate_for_message(&link.engine)
         )]
     };
 
     Ok(LoadedScenario {
-        config: with_overrides(run_link.to_config(), overrides)?,
+        scenario: with_overrides(run_link.to_scenario(), overrides)?,
         notes,
         shared_run,
         // A link stores each compared setting (lane) as its policies and its other overrides.
@@ -384,6 +383,6 @@ fn load_link(source: &str, overrides: &[(&str, &str)]) -> Result<LoadedScenario>
     })
 }
 
-fn with_overrides(config: RunConfig, overrides: &[(&str, &str)]) -> Result<RunConfig> {
-    if overrides.is_empty() { Ok(config) } else { Ok(config.into_overridden(overrides)?) }
+fn with_overrides(scenario: Scenario, overrides: &[(&str, &str)]) -> Result<Scenario> {
+    if overrides.is_empty() { Ok(scenario) } else { Ok(scenario.into_overridden(overrides)?) }
 }

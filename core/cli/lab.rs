@@ -22,8 +22,8 @@ use serde::Serialize;
 use std::borrow::Cow;
 use std::num::NonZero;
 use std::path::Path;
-use switchyard::lab::{LabInput, builtins};
-use switchyard::{builtin, hint, import, link};
+use switchyard_api::{builtin, hint, import, link};
+use switchyard_laboratory::{LabInput, builtins};
 
 /// The input of a laboratory command, with its overrides.
 #[derive(Args)]
@@ -92,7 +92,7 @@ pub fn open_lab_input(source: &str, overrides: &[(&str, &str)]) -> Result<LabInp
     }
     let names: Vec<_> = builtins()
         .map(|experiment| experiment.name)
-        .chain(builtin::ALL_SCENARIOS.iter().map(|(key, _)| *key))
+        .chain(builtin::SCENARIOS.iter().map(|(key, _)| *key))
         .collect();
     if !names.contains(&source) && !link::is_link(source) && !LabInput::is_experiment(source) {
         let hint = hint::spelling_hint(source, &names);

@@ -6,28 +6,30 @@ use anyhow::Result;
 use clap::{Args, ValueEnum};
 use serde_json::{Value, json};
 use std::process::ExitCode;
-use switchyard::admit::Admit;
-use switchyard::balance::Balance;
-use switchyard::builtin;
-use switchyard::consensus::Consensus;
-use switchyard::detect::Detection;
-use switchyard::exercise::{BRIEFS, CODE_EXERCISES, EXERCISES, ExerciseFile, LEVELS, beat, puzzle};
-use switchyard::expect::{METRICS, Metric};
-use switchyard::guard::Guard;
-use switchyard::heal::Heal;
-use switchyard::hint::spelling_hint;
-use switchyard::import::FORMATS;
-use switchyard::lab;
-use switchyard::place::Place;
-use switchyard::policy::{Family, Param};
-use switchyard::predicate::metric_display_name;
-use switchyard::predict::Predict;
-use switchyard::queue::Queue;
-use switchyard::retry::Retry;
-use switchyard::script::{self, Role};
-use switchyard::standby::Standby;
+use switchyard_api::admit::Admit;
+use switchyard_api::balance::Balance;
+use switchyard_api::builtin;
+use switchyard_api::consensus::Consensus;
+use switchyard_api::detect::Detection;
+use switchyard_api::exercise::{
+    BRIEFS, CODE_EXERCISES, EXERCISES, ExerciseFile, LEVELS, beat, puzzle,
+};
+use switchyard_api::expect::{METRICS, Metric};
+use switchyard_api::guard::Guard;
+use switchyard_api::heal::Heal;
+use switchyard_api::hint::spelling_hint;
+use switchyard_api::import::FORMATS;
 use switchyard_api::internal::{Column, TextTable};
+use switchyard_api::place::Place;
+use switchyard_api::policy::{Family, Param};
+use switchyard_api::predicate::metric_display_name;
+use switchyard_api::predict::Predict;
+use switchyard_api::queue::Queue;
+use switchyard_api::retry::Retry;
 use switchyard_api::scenario::model::Model;
+use switchyard_api::script::{self, Role};
+use switchyard_api::standby::Standby;
+use switchyard_laboratory::{self as lab};
 use switchyard_own_raft::Stage;
 use switchyard_text::Language;
 
@@ -208,7 +210,7 @@ fn simple_item(key: &str, description: &str) -> Item {
 }
 
 fn policies<F: Family>() -> Vec<Item> {
-    let item = |entry: &switchyard::policy::Entry<F::Object>| Item {
+    let item = |entry: &switchyard_api::policy::Entry<F::Object>| Item {
         group: "",
         key: entry.key.to_owned(),
         description: format!("{}. {}", entry.name, entry.summary),
@@ -242,17 +244,17 @@ fn param_json(param: &Param) -> Value {
 
 fn scenarios() -> Vec<Item> {
     let item = |(key, _): &(&'static str, &str)| {
-        let config = builtin::config(key).unwrap_or_default();
-        let model = Model::new(&config);
-        let subject = switchyard::subject::PictureKind::from_model(&model).key();
+        let scenario = builtin::scenario(key).unwrap_or_default();
+        let model = Model::new(&scenario);
+        let subject = switchyard_api::subject::PictureKind::from_model(&model).key();
         Item {
             group: subject,
-            detail_lines: vec![model.summary().to_owned()],
-            json: json!({"key": key, "title": model.title(), "summary": model.summary(), "subject": subject}),
-            ..simple_item(key, model.title())
+            detail_lines: vec![model.summary.to_owned()],
+            json: json!({"key": key, "title": &model.title, "summary": &model.summary, "subject": subject}),
+            ..simple_item(key, &model.title)
         }
     };
-    builtin::ALL_SCENARIOS.iter().map(item).collect()
+    builtin::SCENARIOS.iter().map(item).collect()
 }
 
 /// Returns the built-in exercises, grouped by the kind of submission.

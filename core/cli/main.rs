@@ -260,7 +260,7 @@ impl Command {
 
 fn schema() -> Result<ExitCode> {
     let mut out = output::open(None)?;
-    serde_json::to_writer_pretty(&mut out, &switchyard::scenario::schema())
+    serde_json::to_writer_pretty(&mut out, &switchyard_api::scenario::schema())
         .map_err(io::Error::from)?;
     writeln!(out)?;
     out.flush()?;

@@ -16,7 +16,7 @@ use std::io::{self, IsTerminal as _};
 use std::str::FromStr;
 use std::sync::atomic::{AtomicBool, AtomicI64, AtomicU8, AtomicU64, Ordering::Relaxed};
 use std::time::Duration;
-use switchyard::scenario::Scenario;
+use switchyard_api::scenario::Scenario;
 
 const MB: u64 = 1_000_000;
 const GB: u64 = 1_000 * MB;

@@ -17,10 +17,10 @@ use history::MetricsHistory;
 use live::MetricsServer;
 use std::io::{self, Write};
 use std::net::SocketAddr;
-use switchyard::clock::{Duration, Time};
-use switchyard::trace::{DecisionCandidate, Event, Sink};
-use switchyard::world::World;
+use switchyard_api::clock::{Duration, Time};
 use switchyard_api::scenario::model::Model;
+use switchyard_api::trace::{DecisionCandidate, Event, Sink};
+use switchyard_api::world::World;
 
 /// The maximum `--start` in Unix seconds, the year 2200. Timestamps in nanoseconds must fit in 63
 /// bits.

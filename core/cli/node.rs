@@ -24,7 +24,7 @@ pub use options::Options;
 
 use anyhow::Result;
 use std::process::ExitCode;
-use switchyard::consensus::{AnyMessage, AnyReplica, AnyStorage, AnyWrite};
+use switchyard_api::consensus::{AnyMessage, AnyReplica, AnyStorage, AnyWrite};
 
 type Replica = AnyReplica<store::Command, store::Store>;
 type Message = AnyMessage<store::Command, store::Store>;

@@ -3,9 +3,9 @@
 
 use super::output;
 use serde::Serialize;
-use switchyard::race::Setting;
-use switchyard::scenario::{Note, RunConfig};
+use switchyard_api::race::Setting;
 use switchyard_api::scenario::override_pairs;
+use switchyard_api::scenario::{Note, Scenario};
 use switchyard_text::Message;
 
 /// A note from a command that compares several variants ("lanes") of a scenario: `race` or `sweep`.
@@ -40,16 +40,16 @@ pub fn report_run_notes(input: &[String], scenario_notes: Vec<Note>) -> Vec<Note
 pub fn report_lane_notes<'a>(
     input: &[String],
     overrides: &[(&str, &str)],
-    lanes: impl Iterator<Item = (&'a Setting, &'a RunConfig)>,
+    lanes: impl Iterator<Item = (&'a Setting, &'a Scenario)>,
 ) -> Vec<LaneNote> {
     let lanes: Vec<_> = lanes.collect();
     let replaced_notes = replaced_override_notes(overrides, &lanes);
     let lanes: Vec<_> = lanes
         .into_iter()
-        .map(|(setting, config)| {
+        .map(|(setting, scenario)| {
             let mut overrides = overrides.to_vec();
             overrides.extend(override_pairs(&setting.sets));
-            (&setting.name, config.notes_after_overrides(&overrides))
+            (&setting.name, scenario.notes_after_overrides(&overrides))
         })
         .collect();
 
@@ -85,7 +85,7 @@ fn print_lane_notes(general: Vec<Note>, lanes: Vec<(&String, Vec<Note>)>) -> Vec
 /// variant replaces as a whole.
 fn replaced_override_notes(
     overrides: &[(&str, &str)],
-    lanes: &[(&Setting, &RunConfig)],
+    lanes: &[(&Setting, &Scenario)],
 ) -> Vec<Note> {
     let mut notes = Vec::new();
     for (path, _) in overrides {

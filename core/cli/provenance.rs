@@ -5,7 +5,7 @@ use super::output;
 use serde::Serialize;
 use std::fmt;
 use std::io::{self, Write};
-use switchyard::export::document;
+use switchyard_api::export::document;
 use switchyard_api::scenario::model::Model;
 
 /// The provenance of an output. Wraps the library's `document::ReportProvenance` with methods that

@@ -10,9 +10,9 @@ use clap::{Args, ValueEnum};
 use std::io::{self, Write};
 use std::path::PathBuf;
 use std::process::ExitCode;
-use switchyard::export;
-use switchyard::race::{self, Axis, ComparedMetric, Goals, Race, RaceError, Setting, Sweep};
-use switchyard::scenario::Scenario;
+use switchyard_api::export;
+use switchyard_api::race::{self, Axis, ComparedMetric, Goals, Race, RaceError, Setting, Sweep};
+use switchyard_api::scenario::Scenario;
 use switchyard_api::scenario::model::Model;
 
 #[derive(Args)]
@@ -93,9 +93,9 @@ pub fn race(options: &Options) -> Result<ExitCode> {
     let overrides = options.overrides.pairs();
     let mut loaded =
         options.columns.load_scenario_to_vary(&options.scenario, &overrides, &mut settings)?;
-    let config = &loaded.config;
-    let scenario = &loaded.config.scenario;
-    let model = Model::new(config);
+    let scenario = &loaded.scenario;
+    let scenario = &loaded.scenario;
+    let model = Model::new(scenario);
     let name = || input::display_name(&options.scenario);
 
     // Read script files only for lanes from the user's flags. The lanes of a link or a scenario are
@@ -126,19 +126,19 @@ pub fn race(options: &Options) -> Result<ExitCode> {
     // Each output records the input and flags that produced it.
     let provenance = Provenance::new(&options.scenario, &options.overrides, Some(&model))
         .with_columns(&options.columns);
-    let lanes = race::lane_configs(config, &settings).with_context(name)?;
+    let lanes = race::lanes(scenario, &settings).with_context(name)?;
 
     // Notes are warnings for the user, such as about a script that no lane uses.
-    let scenarios = lanes.iter().map(|lane| &lane.config.scenario);
+    let scenarios = lanes.iter().map(|lane| &lane.scenario);
     loaded.notes.extend(scripts::unused_script_notes(&options.overrides.scripts, scenarios));
     if options.sweep.is_some() {
-        let configs = lanes.iter().map(|lane| &lane.config);
-        loaded.notes.extend(scripts::suppressed_output_note(configs));
+        let scenarios = lanes.iter().map(|lane| &lane.scenario);
+        loaded.notes.extend(scripts::suppressed_output_note(scenarios));
     }
     let notes = notes::report_lane_notes(
         &loaded.notes,
         &options.overrides.pairs(),
-        lanes.iter().map(|lane| (&lane.setting, &lane.config)),
+        lanes.iter().map(|lane| (&lane.setting, &lane.scenario)),
     );
 
     let goals = Goals::new(scenario);
@@ -149,12 +149,12 @@ pub fn race(options: &Options) -> Result<ExitCode> {
                 // The base scenario is overloaded, but each lane's policies may still shed the
                 // load.
                 for lane in &lanes {
-                    backlog::check_offered_load(&Model::new(&lane.config)).with_context(name)?;
+                    backlog::check_offered_load(&Model::new(&lane.scenario)).with_context(name)?;
                 }
             }
             scripts::show_output_of_lanes(&lanes).with_context(name)?;
             drop(lanes); // Frees memory: each lane holds a copy of the tasks.
-            let race = Race::from_config(config, &settings, options.seeds.unwrap_or(1))
+            let race = Race::from_config(scenario, &settings, options.seeds.unwrap_or(1))
                 .with_context(name)?;
             let results = with_progress(|on_progress| {
                 race.run_for_report(&metrics, &goals, options.percentiles, on_progress)
@@ -181,8 +181,8 @@ pub fn race(options: &Options) -> Result<ExitCode> {
         }
         Some(Loads(loads)) => {
             drop(lanes);
-            let sweep = Sweep::from_config(
-                config,
+            let sweep = Sweep::new(
+                scenario,
                 &settings,
                 loads.clone(),
                 options.seeds.unwrap_or(DEFAULT_LOAD_SWEEP_SEEDS),
@@ -195,11 +195,7 @@ pub fn race(options: &Options) -> Result<ExitCode> {
             out = output::open(options.output.as_deref())?;
             match options.format {
                 Format::Text => {
-                    let text = switchyard_api::export::sweep::text_with_goals(
-                        scenario,
-                        &curves,
-                        &passing_seeds,
-                    );
+                    let text = export::sweep::text_with_goals(scenario, &curves, &passing_seeds);
                     writeln!(out, "{text}\n{provenance}")?
                 }
                 Format::Csv => export::sweep::csv(&curves, provenance.wrap_csv_writer(&mut out)?)?,

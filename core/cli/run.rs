@@ -17,25 +17,25 @@ use driver::RunDriver;
 use std::io::{IsTerminal as _, Write};
 use std::path::PathBuf;
 use std::process::ExitCode;
-use switchyard::clock::Time;
-use switchyard::expect::ExpectationResult;
-use switchyard::export::database::{RunInputs, RunResults};
-use switchyard::export::document::Document;
-use switchyard::export::funnels::FunnelWriter;
-use switchyard::export::gantt::Bars;
-use switchyard::export::ndjson::NdjsonWriter;
-use switchyard::export::shiviz::VectorClockLog;
-use switchyard::export::tasks::Table;
-use switchyard::export::{Report, alert_rules, metrics};
-use switchyard::predicate::{Predicate, canonical_metric_key};
-use switchyard::progress::Progress;
-use switchyard::scenario::RunConfig;
-use switchyard::trace::Fingerprint;
-use switchyard::world::World;
+use switchyard_api::clock::Time;
+use switchyard_api::expect::ExpectationResult;
 use switchyard_api::export::answer::{self, Answer};
+use switchyard_api::export::database::{RunInputs, RunResults};
+use switchyard_api::export::document::Document;
+use switchyard_api::export::funnels::FunnelWriter;
+use switchyard_api::export::gantt::Bars;
+use switchyard_api::export::ndjson::NdjsonWriter;
+use switchyard_api::export::shiviz::VectorClockLog;
 use switchyard_api::export::summary;
+use switchyard_api::export::tasks::Table;
+use switchyard_api::export::{Report, alert_rules, metrics};
 use switchyard_api::internal::invariant_name;
+use switchyard_api::predicate::{Predicate, canonical_metric_key};
+use switchyard_api::progress::Progress;
+use switchyard_api::scenario::Scenario;
 use switchyard_api::scenario::model::Model;
+use switchyard_api::trace::Fingerprint;
+use switchyard_api::world::World;
 use text::AnswerText;
 
 #[derive(Args)]
@@ -136,7 +136,7 @@ fn run_experiment(options: &Options, source: &str) -> Result<ExitCode> {
             lab::report_experiment(&lab_input, &provenance, options.format == Format::Json, file)
         }
         Format::EtcdTrace => {
-            let switchyard::lab::EtcdTrace { text: trace, warning, .. } =
+            let switchyard_laboratory::EtcdTrace { text: trace, warning, .. } =
                 lab_input.try_etcd_trace().map_err(anyhow::Error::msg)?;
             if let Some(warning) = warning {
                 bail!(warning);
@@ -163,16 +163,16 @@ pub fn run(options: &Options) -> Result<ExitCode> {
         options.columns.load_combined_scenario(&sources, &options.overrides.pairs())?;
     loaded.notes.extend(scripts::unused_script_notes(
         &options.overrides.scripts,
-        std::iter::once(&loaded.config.scenario),
+        std::iter::once(&loaded.scenario),
     ));
     // Notes are warnings, such as about settings that have no effect.
     let notes = notes::report_run_notes(
         &loaded.notes,
-        loaded.config.notes_after_overrides(&options.overrides.pairs()),
+        loaded.scenario.notes_after_overrides(&options.overrides.pairs()),
     );
 
-    let world = World::from_config(&loaded.config).with_context(|| input::display_name(source))?;
-    let model = Model::new(&loaded.config);
+    let world = World::new(&loaded.scenario).with_context(|| input::display_name(source))?;
+    let model = Model::new(&loaded.scenario);
     if options.stop_when.is_none() {
         super::backlog::check_offered_load(&model).with_context(|| input::display_name(source))?;
     }
@@ -185,25 +185,23 @@ pub fn run(options: &Options) -> Result<ExitCode> {
         options.stop_when.as_deref().map(|text| parse_condition(text, &model)).transpose()?;
     let mut out = output::open(options.output.as_deref())?;
     let monitor = Monitor::new(&options.watching, &model, source, &world)?;
-    let store_writer = options.store_writer(source, &loaded.config)?;
+    let store_writer = options.store_writer(source, &loaded.scenario)?;
 
-    let config_with_goals =
-        causes::has_goals(&loaded.config.scenario).then(|| loaded.config.clone());
+    let scenario_with_goals = causes::has_goals(&loaded.scenario).then(|| loaded.scenario.clone());
     let lists_tasks = options.format == Format::Text && answer::lists_few_tasks(&model);
     let mut few_tasks = lists_tasks.then(Table::default);
     // The world has its own copy of the listed tasks, and the outputs do not need them.
-    for source in &mut loaded.config.scenario.workload {
+    for source in &mut loaded.scenario.workload {
         source.tasks = Vec::new();
     }
-    let model = Model::new(&loaded.config);
+    let model = Model::new(&loaded.scenario);
     let provenance =
         Provenance::new(source, &options.overrides, Some(&model)).with_columns(&options.columns);
     // A hash of the run's events.
     let fingerprint = Fingerprint::default();
     let has_injected_bug =
-        model.control().as_ref().is_some_and(|control| control.injected_bug().is_some());
-    let is_only_output =
-        model.expect().is_empty() && options.has_only_output() && !has_injected_bug;
+        model.control.as_ref().is_some_and(|control| control.injected_bug().is_some());
+    let is_only_output = model.expect.is_empty() && options.has_only_output() && !has_injected_bug;
     // The run that a share link recorded, to compare this one against.
     let shared_run = loaded.shared_run;
     let mut run = RunDriver {
@@ -224,7 +222,7 @@ pub fn run(options: &Options) -> Result<ExitCode> {
             None => run.run_to_end(&mut (), |_, ()| Ok(()))?,
         },
         Format::AlertRules => {
-            out.write_all(alert_rules::text(model.alarms()).as_bytes())?;
+            out.write_all(alert_rules::text(&model.alarms).as_bytes())?;
             writeln!(out, "# {provenance}")?;
             out.flush()?;
             return Ok(ExitCode::SUCCESS);
@@ -298,14 +296,14 @@ pub fn run(options: &Options) -> Result<ExitCode> {
     }
     let notes = run.world.append_run_notes(notes);
     let view = run.world.final_view();
-    let report = Report::new(&loaded.config.scenario, &view, &run.world, run.fingerprint);
+    let report = Report::new(&loaded.scenario, &view, &run.world, run.fingerprint);
     let run_progress = run.world.progress();
     let layers = run.world.layers();
 
     // Expectations apply to the end of a run, so they are not checked after an early stop.
     let checked = if run.stopped { &[] } else { report.claims.as_slice() };
-    let causes = match &config_with_goals {
-        Some(config) => causes::find(config, checked, &layers),
+    let causes = match &scenario_with_goals {
+        Some(scenario) => causes::find(scenario, checked, &layers),
         None => Vec::new(),
     };
 
@@ -401,21 +399,16 @@ impl Options {
         self.store.is_none() && self.watching.metrics.is_none() && self.stop_when.is_none()
     }
 
-    fn store_writer(&self, source: &str, config: &RunConfig) -> Result<Option<StoreWriter>> {
+    fn store_writer(&self, source: &str, scenario: &Scenario) -> Result<Option<StoreWriter>> {
         let Some(file) = &self.store else { return Ok(None) };
         ensure!(
             self.format != Format::AlertRules,
             "--format alert-rules runs nothing that --store could save"
         );
         let overrides = &self.overrides.pairs();
-        let origin = RunInputs {
-            source,
-            overrides,
-            scenario: &config.scenario,
-            all_events: self.all_events,
-        };
-        // The `additions` are the scenario keys added after the first release.
-        StoreWriter::begin(file, &origin, &config.additions).map(Some)
+        let origin =
+            RunInputs { source, overrides, scenario: &scenario, all_events: self.all_events };
+        StoreWriter::begin(file, &origin).map(Some)
     }
 }
 
@@ -476,8 +469,8 @@ fn exit_code(
 mod tests {
     use super::*;
     use clap::FromArgMatches as _;
-    use switchyard::progress::ChangeKind;
-    use switchyard::scenario::Scenario;
+    use switchyard_api::progress::ChangeKind;
+    use switchyard_api::scenario::Scenario;
 
     #[test]
     fn a_stuck_change_exits_with_3_unless_a_fault_explains_it() {

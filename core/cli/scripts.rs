@@ -2,12 +2,12 @@
 
 use super::{input, output};
 use anyhow::{Context as _, Result};
-use switchyard::clock::Time;
-use switchyard::race::{LaneConfig, Setting};
-use switchyard::scenario::{RunConfig, Scenario};
-use switchyard::script::{PrintedLine, Role, Script, compile_and_list_params};
-use switchyard::world::World;
+use switchyard_api::clock::Time;
+use switchyard_api::race::{Lane, Setting};
+use switchyard_api::scenario::Scenario;
 use switchyard_api::script::compact_code;
+use switchyard_api::script::{PrintedLine, Role, Script, compile_and_list_params};
+use switchyard_api::world::World;
 
 /// The number of simulation steps between checks of whether the script output has reached its
 /// limit.
@@ -74,7 +74,7 @@ impl ScriptFile {
 
     /// Returns the additional override, if any, without which the script would never be called.
     pub fn required_override(&self) -> Option<(&'static str, &'static str)> {
-        switchyard::scenario::Policies::script_override(self.role)
+        switchyard_api::scenario::Policies::script_override(self.role)
     }
 
     /// Returns the overrides that `--script` implies. They clear the scenario's expectations, which
@@ -142,9 +142,9 @@ pub fn show_output(world: &World, lane: Option<&str>) {
 
 /// Prints the script output of each compared variant (lane) under its first seed. A comparison does
 /// not retain its simulations, so each lane that may print is run an extra time.
-pub fn show_output_of_lanes(lanes: &[LaneConfig]) -> Result<()> {
-    for lane in lanes.iter().filter(|lane| may_print(&lane.config)) {
-        let mut world = World::from_config(&lane.config)?;
+pub fn show_output_of_lanes(lanes: &[Lane]) -> Result<()> {
+    for lane in lanes.iter().filter(|lane| may_print(&lane.scenario)) {
+        let mut world = World::new(&lane.scenario)?;
         while !world.is_script_output_truncated()
             && !world.run_with_step_limit(Time::NEVER, STEPS_PER_CHECK, &mut ())
         {}
@@ -156,14 +156,14 @@ pub fn show_output_of_lanes(lanes: &[LaneConfig]) -> Result<()> {
 /// Returns a note that script output is suppressed, if any scenario may print. Used by commands
 /// with too many runs to show it.
 pub fn suppressed_output_note<'a>(
-    mut configs: impl Iterator<Item = &'a RunConfig>,
+    mut scenarios: impl Iterator<Item = &'a Scenario>,
 ) -> Option<String> {
-    configs
+    scenarios
         .any(may_print)
         .then(|| "print and debug show nothing in a sweep: use switchyard run".to_owned())
 }
 
-fn may_print(config: &RunConfig) -> bool {
-    let mut codes = config.scripts().map(compact_code);
+fn may_print(scenario: &Scenario) -> bool {
+    let mut codes = scenario.scripts().map(compact_code);
     codes.any(|code| code.contains("print(") || code.contains("debug("))
 }

@@ -6,8 +6,8 @@ use super::{input, output};
 use anyhow::{Context as _, Error, Result, ensure};
 use clap::Args;
 use std::process::ExitCode;
-use switchyard::homework::HomeworkOptions;
-use switchyard::jobs::question::Question;
+use switchyard_api::homework::HomeworkOptions;
+use switchyard_api::jobs::question::Question;
 
 #[derive(Args)]
 pub struct Options {
@@ -33,7 +33,7 @@ pub fn solve(options: &Options) -> Result<ExitCode> {
         "the flags for rules apply to a printed question: in JSON, a case has its own \"params\""
     );
 
-    let (answers, warnings) = switchyard::solve::solve_with_notes(&text);
+    let (answers, warnings) = switchyard_solve::solve_with_notes(&text);
     for warning in &warnings {
         output::print_note(output::escape_controls(&warning.to_string()));
     }

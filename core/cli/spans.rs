@@ -8,9 +8,9 @@ use serde::Serialize;
 use serde_json::json;
 use std::path::PathBuf;
 use std::process::ExitCode;
-use switchyard::clock::Duration;
-use switchyard::spans::{RequestChoice, SPANS_MAX, Span, SpanKind, SpanTree};
-use switchyard::world::{SpanReplay, World};
+use switchyard_api::clock::Duration;
+use switchyard_api::spans::{RequestChoice, SPANS_MAX, Span, SpanKind, SpanTree};
+use switchyard_api::world::{SpanReplay, World};
 
 /// The number of steps between checks of the backlog and updates of the spinner.
 const STEPS_PER_CHECK: u64 = 10_000;
@@ -40,10 +40,10 @@ pub fn spans(options: &Options) -> Result<ExitCode> {
     let loaded = options.columns.load_scenario(&options.source, &options.overrides.pairs())?;
     notes::report_run_notes(
         &loaded.notes,
-        loaded.config.notes_after_overrides(&options.overrides.pairs()),
+        loaded.scenario.notes_after_overrides(&options.overrides.pairs()),
     );
 
-    let world = World::from_config(&loaded.config).with_context(name)?;
+    let world = World::new(&loaded.scenario).with_context(name)?;
     let mut replay = SpanReplay::new(world, options.request).with_context(name)?;
     let spinner = progress::spinner();
     while !replay.advance(STEPS_PER_CHECK) {

@@ -17,7 +17,7 @@ use rusqlite::{Connection, ErrorCode, OpenFlags, TransactionBehavior};
 use std::fs;
 use std::path::Path;
 use std::time::Duration;
-use switchyard::export::database::{APPLICATION_ID, MIGRATIONS, Table};
+use switchyard_api::export::database::{APPLICATION_ID, MIGRATIONS, Table};
 
 /// The maximum time that a writer waits for another writer's lock.
 const BUSY_TIMEOUT: Duration = Duration::from_secs(60);

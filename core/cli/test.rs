@@ -33,9 +33,12 @@ use runner::{ProcessRun, ProgramRunner};
 use serde_json::{Value, json};
 use std::process::ExitCode;
 use store::RunFolder;
-use switchyard::lab::workbench::{Run, Script, TestSettings, Verdict, shrink};
 use switchyard_history::Holds;
 use switchyard_history::workload::Rules;
+use switchyard_laboratory::{
+    workbench::Run, workbench::Script, workbench::TestSettings, workbench::Verdict,
+    workbench::shrink,
+};
 use switchyard_own_raft::Rule;
 
 // Maelstrom's exit codes.

@@ -7,12 +7,12 @@ use clap::Args;
 use serde::Serialize;
 use std::path::Path;
 use std::process::ExitCode;
-use switchyard::exercise::{
+use switchyard_api::exercise::{
     self, Assignment, CodeError, Design, Exercise, Grade, ReplayMatch, VerifiedSolution,
 };
-use switchyard::link;
-use switchyard::scenario::{Bounds, RunConfig, Step};
 use switchyard_api::internal::{Column, TextTable};
+use switchyard_api::link;
+use switchyard_api::scenario::{Bounds, Step};
 
 #[derive(Args)]
 pub struct Options {
@@ -151,7 +151,7 @@ pub fn read_assignment(source: &str) -> Result<Assignment> {
     // Skip the warnings about the scenario for a coding exercise, whose scenario is incomplete
     // without a student's script.
     if assignment.coding().is_none() {
-        for note in assignment.config().notes() {
+        for note in assignment.scenario().notes() {
             output::print_note(note);
         }
     }
@@ -165,11 +165,8 @@ fn grade_link(text: &str, custom_exercise: Option<Assignment>) -> Result<Report>
         check_accepts_links(assignment)?;
     }
 
-    // `additions` holds the scenario keys that were added after the first release.
-    let link::RunLink { link, additions, .. } = link::RunLink::decode(text)?;
-    let config = RunConfig::new(link.scenario.clone(), additions);
-    let candidate = custom_exercise.or_else(|| Assignment::from_config(&config));
-    let candidate = candidate.filter(|candidate| *candidate.additions() == config.additions);
+    let link = link::RunLink::decode(text)?;
+    let candidate = custom_exercise.or_else(|| Assignment::from_scenario(&link.scenario));
     // `exercise_in` gives the exercise's rules if the link has the exercise's scenario.
     let Some((exercise, assignment)) =
         candidate.and_then(|candidate| Some((candidate.exercise_in(&link.scenario)?, candidate)))
@@ -181,7 +178,7 @@ fn grade_link(text: &str, custom_exercise: Option<Assignment>) -> Result<Report>
 
     let exercise = &exercise;
     let grade = exercise
-        .grade_with(&config.additions, link.inputs())
+        .grade(link.inputs())
         .map_err(|violation| anyhow::anyhow!("{}: {violation}", exercise.key))?;
     let solved = grade.is_solved(exercise);
 

@@ -3,8 +3,5 @@
 //! The description continues in [`mod@switchyard_api::clock`].
 
 pub use switchyard_api::clock::{
-    Duration, LONGEST_MICROS, MICROS_PER_SECOND, ParseDurationError, Time, seconds_per_unit,
+    Duration, LONGEST_MICROS, MICROS_PER_SECOND, ParseDurationError, Time,
 };
-
-#[doc(hidden)]
-pub use switchyard_api::clock::parse_compound_seconds;

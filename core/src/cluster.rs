@@ -5,9 +5,7 @@
 //! The description continues in [`mod@switchyard_api::cluster`].
 
 pub use switchyard_api::cluster::{
-    Bar, CapacityReport, Change, ClusterError, DUMP_LIMIT, Detail, EXAMPLE, Explanation, File,
-    FreedNode, KeptNode, LINK_PREFIX, Move, NameHandling, NamedCount, Overview, PendingPodGroup,
-    Phrase, Remedy, Repack, Row, Sentence, Setback, SetbackKind, Snapshot, StrandedResource, Usage,
-    WhatIf, Zone, export_for_sharing, fill_template, format_amount, format_duration,
-    format_name_list, from_link, is_dump, is_manifest_name, to_link,
+    Bar, CapacityReport, Change, ClusterError, Detail, EXAMPLE, Explanation, File, FreedNode,
+    KeptNode, Move, NamedCount, Overview, PendingPodGroup, Phrase, Remedy, Repack, Row, Sentence,
+    Setback, SetbackKind, Snapshot, StrandedResource, Usage, WhatIf, Zone,
 };

@@ -4,20 +4,15 @@
 //! The description continues in [`mod@switchyard_api::consensus`].
 
 pub use switchyard_api::consensus::{
-    Admission, AnyMessage, AnyNote, AnyParams, AnyReplica, AnyStorage, AnyTimer, AnyWrite, Ballot,
-    Batch, BrokenRule, COMPARISON_ROWS, CONTROL_NODES_MAX, Capabilities, Change, Checkpoint,
+    Admission, Ballot, Batch, BrokenRule, CONTROL_NODES_MAX, Capabilities, Change, Checkpoint,
     CommonParams, Consensus, ControlPlaneConfig, ControlPolicy, DEFAULT_SESSIONS_MAX, Datum,
     DecisionKind, Details, Edit, Effect, Entries, Entry, Flow, Index, Invariant, Journal, Log,
-    MISTAKE_PARAM_KEY, Membership, MessageName, MessagePurpose, Numbering, Outbox, Payload,
-    PeerMessage, PeerView, Profile, Proposal, Protocol, ProtocolParams, ProtocolTimer,
-    REPLICAS_MAX, Reads, Reason, Refusal, ReplicaSet, ReplicaView, Request, RequestId, Response,
-    Role, SESSION_REPLIES_MAX, SessionId, Sessions, Stamp, StartupConfig, Status, StorageSummary,
-    Suffix, Term, TimerPurpose, VIEW_LOG_TERMS_MAX, Value, Violation, Votes, message_names,
-    profile, term_noun,
+    Membership, MessageName, MessagePurpose, Numbering, Outbox, Payload, PeerMessage, PeerView,
+    Profile, Proposal, Protocol, ProtocolParams, ProtocolTimer, REPLICAS_MAX, Reads, Reason,
+    Refusal, ReplicaSet, ReplicaView, Request, RequestId, Response, Role, SESSION_REPLIES_MAX,
+    SessionId, Sessions, Stamp, StartupConfig, Status, StorageSummary, Suffix, Term, TimerPurpose,
+    Value, Violation, Votes,
 };
-
-#[doc(hidden)]
-pub use switchyard_api::consensus::{Host, Hosted, IntoAny, Member, group};
 
 pub mod quorum {
     //! Quorum arithmetic for simple and joint majorities: the log index that a quorum has reached,
@@ -38,13 +33,10 @@ pub mod raft {
     //! The description continues in [`mod@switchyard_api::consensus::raft`].
 
     pub use switchyard_api::consensus::raft::{
-        AppendRule, Appended, Campaign, ENTRY, FollowReason, LastEntry, Log, Message, Mistake,
-        PROFILE, Params, PresetRole, PresetState, Raft, RaftOutbox, ReadRule, Reads, Snapshot,
-        Storage, Timer, TransferStep, VoteRule, Why, Write,
+        AppendRule, Appended, Campaign, FollowReason, LastEntry, Log, Message, Mistake, Params,
+        PresetRole, PresetState, Raft, RaftOutbox, ReadRule, Reads, Snapshot, Storage, Timer,
+        TransferStep, VoteRule, Why, Write,
     };
-
-    #[doc(hidden)]
-    pub use switchyard_api::consensus::raft::{Rules, given_logs};
 }
 
 pub mod paxos {
@@ -54,12 +46,8 @@ pub mod paxos {
     //! The description continues in [`mod@switchyard_api::consensus::paxos`].
 
     pub use switchyard_api::consensus::paxos::{
-        Acceptor, ENTRY, Message, Mistake, PROFILE, Params, Paxos, Storage, Synod, Timer, Why,
-        Write,
+        Acceptor, Message, Mistake, Params, Paxos, Storage, Synod, Timer, Why, Write,
     };
-
-    #[doc(hidden)]
-    pub use switchyard_api::consensus::paxos::{decree, inspect};
 }
 
 pub mod multi_paxos {
@@ -69,8 +57,7 @@ pub mod multi_paxos {
     //! The description continues in [`mod@switchyard_api::consensus::multi_paxos`].
 
     pub use switchyard_api::consensus::multi_paxos::{
-        Accepted, ENTRY, Message, Mistake, MultiPaxos, PROFILE, Params, Report, Storage, Timer,
-        Why, Write,
+        Accepted, Message, Mistake, MultiPaxos, Params, Report, Storage, Timer, Why, Write,
     };
 }
 
@@ -81,12 +68,8 @@ pub mod zab {
     //! The description continues in [`mod@switchyard_api::consensus::zab`].
 
     pub use switchyard_api::consensus::zab::{
-        ENTRY, History, Message, Mistake, PROFILE, Params, Storage, Timer, Vote, Why, Write, Zab,
-        Zxid,
+        History, Message, Mistake, Params, Storage, Timer, Vote, Why, Write, Zab, Zxid,
     };
-
-    #[doc(hidden)]
-    pub use switchyard_api::consensus::zab::Phase;
 }
 
 pub mod vr {
@@ -96,11 +79,8 @@ pub mod vr {
     //! The description continues in [`mod@switchyard_api::consensus::vr`].
 
     pub use switchyard_api::consensus::vr::{
-        ENTRY, Message, Mistake, Numbers, PROFILE, Params, State, Storage, Timer, Vr, Why, Write,
+        Message, Mistake, Numbers, Params, State, Storage, Timer, Vr, Why, Write,
     };
-
-    #[doc(hidden)]
-    pub use switchyard_api::consensus::vr::Mode;
 }
 
 pub mod primary_backup {
@@ -110,7 +90,6 @@ pub mod primary_backup {
     //! The description continues in [`mod@switchyard_api::consensus::primary_backup`].
 
     pub use switchyard_api::consensus::primary_backup::{
-        Durable, ENTRY, Message, Mistake, PROFILE, Params, PrimaryBackup, Storage, Timer, View,
-        Why, Write,
+        Durable, Message, Mistake, Params, PrimaryBackup, Storage, Timer, View, Why, Write,
     };
 }

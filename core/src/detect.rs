@@ -6,6 +6,3 @@ pub use switchyard_api::detect::{
     Context, DetectPolicy, Detection, DetectionMethod, Detector, Membership, Message, Monitor,
     OBSERVER, PEERS_MAX, PeerMessageKind,
 };
-
-#[doc(hidden)]
-pub use switchyard_api::detect::MemberView;

@@ -3,6 +3,6 @@
 //! The description continues in [`mod@switchyard_api::diagnosis`].
 
 pub use switchyard_api::diagnosis::{
-    Arithmetic, ArithmeticLine, Badge, Cause, CauseKind, ChainStep, Diagnosis, FULL, Goal,
-    GoalKind, Role, TierReport, diagnose, explain_miss,
+    Arithmetic, ArithmeticLine, Badge, Cause, CauseKind, ChainStep, Diagnosis, Goal, GoalKind,
+    Role, TierReport, diagnose, explain_miss,
 };

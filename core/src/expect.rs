@@ -3,6 +3,5 @@
 //! The description continues in [`mod@switchyard_api::expect`].
 
 pub use switchyard_api::expect::{
-    ExpectationResult, METRICS, Metric, Unit, check_expectations, expectation_value,
-    measured_value, metric_unit, metric_value,
+    ExpectationResult, METRICS, Metric, Unit, check_expectations, metric_value,
 };

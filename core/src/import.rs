@@ -3,14 +3,7 @@
 //! The description continues in [`mod@switchyard_api::import`].
 
 pub use switchyard_api::import::{
-    FORMATS, FileLoader, Format, Imported, InputStream, decode_file, format_of, open, open_as,
-    open_log, open_long_scenario, open_several, open_with_loader,
-};
-
-#[doc(hidden)]
-pub use switchyard_api::import::{
-    ImportedConfig, MachineSize, UnsupportedFormat, decode_text, kubernetes, open_config,
-    open_log_with_columns, open_long_config, open_table_with_columns, quantity, tree,
+    FileLoader, Format, Imported, open, open_as, open_several, open_with_loader,
 };
 
 pub mod table {
@@ -18,12 +11,5 @@ pub mod table {
     //!
     //! The description continues in [`mod@switchyard_api::import::table`].
 
-    pub use switchyard_api::import::table::{SHEET_MARKER, Table, read};
-
-    #[doc(hidden)]
-    pub use switchyard_api::import::table::{
-        COURSE_EXPORT_BYTES_MAX, ColumnChooser, ColumnMap, MappedTable, TableError, attach_units,
-        known_column_count, known_columns, parse_burst_list, read_exercise, read_with_columns,
-        sheet_note, split_unit, unit_symbol,
-    };
+    pub use switchyard_api::import::table::{Table, read};
 }

@@ -11,9 +11,6 @@ pub use switchyard_api::kube::{
     Weighted, WhenUnsatisfiable,
 };
 
-#[doc(hidden)]
-pub use switchyard_api::kube::{HOSTNAME_LABEL, image};
-
 pub mod hpa {
     //! The horizontal pod autoscaler: how many pods there should be.
     //!

@@ -8,20 +8,6 @@ pub use switchyard_laboratory::{
     Progress, PropertyOutcome, Recording, Schedule, SearchLimits, Step, TextbookModel, builtins,
 };
 
-#[doc(hidden)]
-pub use switchyard_laboratory::{external, replay, workbench};
-
-pub mod storm {
-    //! Generates storms: scripts of random faults and writes that are about as frequent as
-    //! messages, to reach the rare interleavings that expose bugs.
-    //!
-    //! The description continues in [`mod@switchyard_laboratory::storm`].
-
-    pub use switchyard_laboratory::storm::{
-        FaultGenerator, FaultStorm, LOG_SAFETY_FAULTS, READ_AND_LIVENESS_FAULTS, WORKER_FAULTS,
-    };
-}
-
 pub mod store {
     //! A timed simulation of a replicated store with clients, whose history is checked against a
     //! consistency model.

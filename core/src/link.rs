@@ -3,4 +3,4 @@
 //!
 //! The description continues in [`mod@switchyard_api::link`].
 
-pub use switchyard_api::link::{LINK_LIMIT, Link, LinkError, RunLink, decode, encode, is_link};
+pub use switchyard_api::link::{LinkError, RunLink};

@@ -4,7 +4,6 @@
 //! The description continues in [`mod@switchyard_api::predicate`].
 
 pub use switchyard_api::predicate::{
-    EventCategories, EventCategory, ExpectationTarget, Facts, MetricValidator, NodeGauge,
-    NodeGroup, NodeState, ParseError, Predicate, TaskState, ValidNames, canonical_metric_key,
-    metric_display_name,
+    EventCategories, EventCategory, Facts, NodeGauge, NodeGroup, NodeState, ParseError, Predicate,
+    TaskState, ValidNames,
 };

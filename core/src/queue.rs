@@ -5,8 +5,5 @@
 
 pub use switchyard_api::queue::{
     Cluster, EnqueueReason, Item, Machine, PlacedTask, Queue, QueueDiscipline, QueuePolicy,
-    RemainingWork, level_of_key,
+    RemainingWork,
 };
-
-#[doc(hidden)]
-pub use switchyard_api::queue::task_vec;

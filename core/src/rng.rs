@@ -2,4 +2,4 @@
 //!
 //! The description continues in [`mod@switchyard_api::rng`].
 
-pub use switchyard_api::rng::{Rng, scramble};
+pub use switchyard_api::rng::Rng;

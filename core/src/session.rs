@@ -4,8 +4,7 @@
 //! The description continues in [`mod@switchyard_api::session`].
 
 pub use switchyard_api::session::{
-    ActionRejected, AdvanceOutcome, BRANCH_NAME_MAX, BRANCHES_MAX, BranchId, BranchPoint,
-    BranchTree, BranchView, BreakpointHit, EVENTS_MAX, INTERMEDIATE_HASHES_MAX, IntermediateHash,
-    MetricDiff, ReplayDivergence, Session, SharedBranch, UNDO_MAX, UserAction, ViewDiff, Watch,
-    diff_views,
+    ActionRejected, AdvanceOutcome, BRANCHES_MAX, BranchId, BranchPoint, BranchTree, BranchView,
+    BreakpointHit, EVENTS_MAX, IntermediateHash, MetricDiff, ReplayDivergence, Session,
+    SharedBranch, UserAction, ViewDiff, Watch, diff_views,
 };

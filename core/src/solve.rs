@@ -3,6 +3,3 @@
 //! The description continues in [`mod@switchyard_solve`].
 
 pub use switchyard_solve::{Answers, kinds, solve};
-
-#[doc(hidden)]
-pub use switchyard_solve::solve_with_notes;

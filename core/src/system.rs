@@ -4,10 +4,7 @@
 //! The description continues in [`mod@switchyard_api::system`].
 
 pub use switchyard_api::system::{
-    ClientWindow, Edge, EdgeWindow, Endpoint, EndpointWindow, FailureCounts, INPUTS_MAX, Load,
-    LookupWindow, PoolWindow, REPLICAS_MAX, ReplicaWindow, RequestSample, SystemHistory, Tier,
-    TierKind, TierWindow, Topology, WINDOWS_MAX, Window,
+    ClientWindow, Edge, EdgeWindow, Endpoint, EndpointWindow, FailureCounts, Load, LookupWindow,
+    PoolWindow, ReplicaWindow, RequestSample, SystemHistory, Tier, TierKind, TierWindow, Topology,
+    Window,
 };
-
-#[doc(hidden)]
-pub use switchyard_api::system::TierTraits;

@@ -10,6 +10,3 @@ pub use switchyard_api::trace::{
     RetirementReason, Rule, ScaleBasis, ScaleLimit, ScalingEvent, Sink, Site, StopReason, Trace,
     Violation,
 };
-
-#[doc(hidden)]
-pub use switchyard_api::trace::AnySink;

@@ -3,7 +3,4 @@
 //!
 //! The description continues in [`mod@switchyard_api::world`].
 
-pub use switchyard_api::world::{ReplicaLog, Sharding, SpanReplay, World};
-
-#[doc(hidden)]
-pub use switchyard_api::world::{BegunCall, ClientGroupView, UnitState};
+pub use switchyard_api::world::{ReplicaLog, SpanReplay, World};

@@ -9,9 +9,9 @@ use std::io::{BufReader, Read};
 use std::sync::atomic::{AtomicUsize, Ordering::Relaxed};
 use std::sync::{Mutex, PoisonError};
 use switchyard::clock::Time;
-use switchyard::import::{self, InputStream};
 use switchyard::trace::Fingerprint;
 use switchyard::world::World;
+use switchyard_api::import::{self, InputStream};
 
 /// An allocator that tracks the current and peak number of allocated bytes. The counters are
 /// global, so tests run one at a time under `TEST_LOCK`.

@@ -82,7 +82,7 @@ async function isPlainFigure(option) {
  * @returns {Promise<string | undefined>}
  */
 async function builtinKeyInLink(link) {
-  const payload = /^v2\.\d+\.([\w-]+)$/.exec(link)?.[1];
+  const payload = /^v[23]\.\d+\.([\w-]+)$/.exec(link)?.[1];
   if (!payload || link.length > LINK_LENGTH_MAX) return undefined;
   try {
     const bytes = Uint8Array.from(atob(payload.replaceAll("-", "+").replaceAll("_", "/")), (byte) => byte.charCodeAt(0));

@@ -3,8 +3,8 @@
 use anyhow::{Context, Result, ensure};
 use fantoccini::key::Key;
 use serde_json::json;
-use switchyard::exercise::beat::{self, Level, Play};
-use switchyard::exercise::student_id_in_code;
+use switchyard_api::exercise::beat::{self, Level, Play};
+use switchyard_api::exercise::student_id_in_code;
 
 use crate::embed::{ThirdPartySite, figure_element_html, start_and_enter_figure};
 use crate::harness::{Page, with_page};

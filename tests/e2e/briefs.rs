@@ -6,7 +6,7 @@ use std::fs;
 use anyhow::{Result, ensure};
 use fantoccini::key::Key;
 use serde_json::json;
-use switchyard::exercise::{self, BRIEFS};
+use switchyard_api::exercise::{self, BRIEFS};
 
 use crate::embed::{ThirdPartySite, figure_element_html, start_and_enter_figure};
 use crate::exercise_maker::{expect_valid_in_class_table, value};

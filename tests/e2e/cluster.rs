@@ -6,7 +6,7 @@ use std::fs;
 use anyhow::{Context, Result, ensure};
 use fantoccini::key::Key;
 use serde_json::json;
-use switchyard::cluster::from_link;
+use switchyard_api::cluster::from_link;
 use switchyard_support::Edited as _;
 
 use crate::{

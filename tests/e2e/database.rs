@@ -3,8 +3,8 @@
 
 use anyhow::{Context, Result, anyhow, ensure};
 use switchyard::clock::Time;
-use switchyard::export::database::APPLICATION_ID;
-use switchyard::{builtin, link};
+use switchyard_api::export::database::APPLICATION_ID;
+use switchyard_api::{builtin, link};
 use switchyard_database::save_run;
 use switchyard_database::sqlite::Value::{Integer, Null, Real, Text};
 use switchyard_database::sqlite::Writer;

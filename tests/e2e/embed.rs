@@ -4,7 +4,7 @@
 use anyhow::{Context, Result, ensure};
 use serde_json::{Value, json};
 use std::{fs, path::PathBuf};
-use switchyard::{builtin, clock::Time, exercise, link::RunLink};
+use switchyard_api::{builtin, clock::Time, exercise, link::RunLink};
 use switchyard_support::Edited as _;
 use xtask::server::Server;
 
@@ -88,7 +88,7 @@ async fn cross_origin_page_shows_and_controls_a_figure_and_receives_its_events()
         ensure!(after_reset["fingerprint"] == state["fingerprint"], "{after_reset}");
 
         // The link of the run without the crash replaces the run with it, until the next reset.
-        let mut clean = RunLink::from_config(builtin::config("leader-crash").context("it is built in")?);
+        let mut clean = RunLink::from_scenario(builtin::scenario("leader-crash").context("it is built in")?);
         clean.link.at = Time(2_000_000);
         call_figure(page, "act('crash: w1')").await?;
         let varied = call_figure(page, &format!("vary('{}')", clean.encode())).await?["value"].take();

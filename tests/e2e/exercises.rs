@@ -5,7 +5,7 @@ use std::time::Duration;
 
 use anyhow::{Context, Result, ensure};
 use serde_json::{Value, json};
-use switchyard::exercise;
+use switchyard_api::exercise;
 use tokio::time::sleep;
 
 use crate::harness::{Page, sample_evenly, with_page};

@@ -6,7 +6,7 @@ use fantoccini::key::Key;
 use serde_json::json;
 use switchyard::clock::Time;
 use switchyard::session::Session;
-use switchyard::{builtin, link};
+use switchyard_api::{builtin, link};
 
 use crate::harness::{Page, with_page};
 
@@ -41,8 +41,7 @@ async fn a_saved_figure_is_the_one_that_is_drawn_natively() -> Result<()> {
         let mut session = Session::new(scenario)?;
         session.seek(Time(22_500_000));
         let hash = session.fingerprint().value();
-        let run =
-            link::encode(&session.config().scenario, session.inputs(), session.now(), Some(hash));
+        let run = link::encode(&session.scenario(), session.inputs(), session.now(), Some(hash));
         page.open(&format!("#{run}")).await?;
         let _: bool = page.evaluate(RECORD_DOWNLOADS, vec![]).await?;
 

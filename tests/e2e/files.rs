@@ -6,7 +6,7 @@ use std::{fmt::Write as _, fs, path::PathBuf};
 use anyhow::{Context, Result, anyhow, ensure};
 use fantoccini::key::Key;
 use serde_json::json;
-use switchyard::{clock::Time, import, rng::Rng, session::Session};
+use switchyard_api::{clock::Time, import, rng::Rng, session::Session};
 
 use crate::{
     harness::{Page, sample_evenly, scratch_dir, with_page},

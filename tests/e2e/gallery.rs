@@ -2,7 +2,8 @@
 
 use anyhow::{Result, ensure};
 use fantoccini::Locator;
-use switchyard::{builtin, lab};
+use switchyard_api::builtin;
+use switchyard_laboratory::{self as lab};
 
 use crate::accessibility::{axe_source, check_accessibility};
 use crate::harness::{Page, with_page};
@@ -28,7 +29,7 @@ async fn the_gallery_leads_to_a_scenario_and_that_to_its_lesson() -> Result<()> 
         page.load("scenarios/en/#textbook").await?;
         let count = "return new Set([...document.querySelectorAll('.cards h5 a')].map((it) => it.href)).size";
         let cards: usize = page.evaluate(count, Vec::new()).await?;
-        let expected = builtin::ALL_SCENARIOS.len() - UNLISTED + lab::builtins().count();
+        let expected = builtin::SCENARIOS.len() - UNLISTED + lab::builtins().count();
         ensure!(cards == expected, "{cards} of {expected} have a card");
         page.wait_for_js("a thumbnail", "one('#textbook img').naturalWidth > 0").await?;
 

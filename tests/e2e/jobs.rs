@@ -4,7 +4,7 @@
 use crate::harness::with_page;
 use anyhow::{Result, ensure};
 use serde_json::json;
-use switchyard::link;
+use switchyard_api::link;
 
 /// Script that sends a paste event to the focused element, and returns whether the default action
 /// was allowed.
@@ -49,7 +49,7 @@ async fn five_pasted_jobs_show_what_they_wait_under_each_discipline() -> Result<
         // The link opens the same table in another browser.
         let link = page.wait_for("the address to carry the jobs", async || {
             let address = page.client.current_url().await?;
-            let shown = link::decode(address.as_str()).is_ok_and(|link| {
+            let shown = link::RunLink::decode(address.as_str()).is_ok_and(|link| {
                 let [source] = &link.scenario.workload[..] else { return false };
                 link.scenario.policies.queue.key() == "sjf" && source.tasks.len() == 5
             });
@@ -70,8 +70,8 @@ async fn five_pasted_jobs_show_what_they_wait_under_each_discipline() -> Result<
 
 #[tokio::test]
 async fn practice_reports_the_first_wrong_slot_and_accepts_the_right_chart() -> Result<()> {
-    use switchyard::jobs::practice::{GanttSlots, generate_table};
-    use switchyard::jobs::{
+    use switchyard_api::jobs::practice::{GanttSlots, generate_table};
+    use switchyard_api::jobs::{
         Discipline, JobSet, SchedulingMethod, Settings, table::parse_jobs_with_io,
     };
 

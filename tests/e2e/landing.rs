@@ -182,7 +182,7 @@ async fn a_figure_with_a_headline_holds_a_touched_message_and_links_to_its_run()
         // The middle button sends no click, and the browser does not wait for queued work.
         let press = "one('outside').dispatchEvent(new PointerEvent('pointerdown', { button: 1, bubbles: true }))";
         let address: String = page.evaluate(&format!("{one} {press}; return one('outside').href"), Vec::new()).await?;
-        ensure!(switchyard::link::decode(&address)?.inputs().len() == 1, "the crash is missing: {address}");
+        ensure!(switchyard::link::RunLink::decode(&address)?.inputs().len() == 1, "the crash is missing: {address}");
 
         let click = "one('control-n2').dispatchEvent(new MouseEvent('click', { bubbles: true }))";
         page.evaluate::<()>(&format!("{one} {click}"), Vec::new()).await?;

@@ -3,7 +3,7 @@
 
 use crate::harness::with_page;
 use anyhow::{Result, ensure};
-use switchyard::{builtin, clock::Time, link};
+use switchyard_api::{builtin, clock::Time, link};
 
 /// Script that returns the visible texts that are under 11 px after scaling, or that end in an
 /// ellipsis within an SVG.
@@ -27,10 +27,10 @@ async fn no_text_is_too_small_or_cut_on_a_laptop_or_a_phone() -> Result<()> {
         let mut illegible_texts = Vec::new();
         for (width, height) in [(1366, 650), (390, 664)] {
             page.set_viewport(width, height).await?;
-            for (key, _) in builtin::ALL_SCENARIOS {
-                let config = builtin::config(key).expect("the scenario is built in");
-                let at = Time(config.scenario.until.map_or(u64::MAX, |until| until.0 / 2).min(25_000_000));
-                let mut shared = link::RunLink::from_config(config);
+            for (key, _) in builtin::SCENARIOS {
+                let scenario = builtin::scenario(key).expect("the scenario is built in");
+                let at = Time(scenario.until.map_or(u64::MAX, |until| until.0 / 2).min(25_000_000));
+                let mut shared = link::RunLink::from_scenario(scenario);
                 shared.link.at = at;
                 let show = "const [link, done] = arguments; location.hash = link;
                     addEventListener('hashchange', () => setTimeout(() => requestAnimationFrame(() => done()), 200), { once: true })";

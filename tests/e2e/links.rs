@@ -12,7 +12,7 @@ use std::{
 };
 
 use anyhow::{Context, Result, ensure};
-use switchyard::{builtin, exercise::beat, lab::LabInput, link, script::Role};
+use switchyard_api::{builtin, exercise::beat, lab::LabInput, link, script::Role};
 use switchyard_view::embed::EmbedOptions;
 use switchyard_view::own_raft::RaftAddress;
 use switchyard_view::story;
@@ -98,10 +98,10 @@ impl Site {
             Some(extract::Application::Playground)
                 if fragment
                     .strip_prefix("practice=")
-                    .and_then(switchyard::jobs::SchedulingMethod::from_key)
+                    .and_then(switchyard_api::jobs::SchedulingMethod::from_key)
                     .is_some() => {}
             Some(extract::Application::Playground)
-                if builtin::ALL_SCENARIOS.iter().any(|(key, _)| *key == fragment) => {}
+                if builtin::SCENARIOS.iter().any(|(key, _)| *key == fragment) => {}
             Some(extract::Application::Playground)
                 if let Some(address) = RaftAddress::from_fragment(&fragment) =>
             {

@@ -6,7 +6,7 @@ use std::fs;
 use anyhow::{Context, Result, ensure};
 use fantoccini::Locator;
 use serde_json::json;
-use switchyard::{builtin, clock::Time, link};
+use switchyard_api::{builtin, clock::Time, link};
 use switchyard_view::text::{Lang, scenario_headline};
 use xtask::{files::list_files, server::Server, site};
 

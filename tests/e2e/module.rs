@@ -9,7 +9,7 @@ use std::{
     process::Command,
 };
 use switchyard::script::{Role, Script};
-use switchyard::{builtin, clock::Time, scenario::RunConfig, trace::Fingerprint, world::World};
+use switchyard_api::{builtin, clock::Time, scenario::Scenario, trace::Fingerprint, world::World};
 use switchyard_bundle::module::FOLDER as MODULE_FOLDER;
 use xtask::{scope::report_if_missing, site, step::find_on_path, tools};
 
@@ -95,7 +95,7 @@ async fn runs_in_a_page_are_those_of_the_command_line() -> Result<()> {
 #[tokio::test]
 async fn tiers_in_a_page_have_the_metrics_of_native_code() -> Result<()> {
     let text = include_str!("../../core/tests/tier-keys.yaml");
-    let mut world = World::from_config(&RunConfig::parse(text)?)?;
+    let mut world = World::new(&Scenario::parse(text)?)?;
     let mut fingerprint = Fingerprint::default();
     world.run(Time::NEVER, &mut fingerprint);
     let hits = world.layers()[1].cache.context("the second class is a cache")?.hits;

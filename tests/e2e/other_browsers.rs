@@ -10,8 +10,8 @@ use fantoccini::actions::{InputSource, MOUSE_BUTTON_LEFT, MouseActions, PointerA
 use fantoccini::{ClientBuilder, key::Key};
 use hyper_util::client::legacy::connect::HttpConnector;
 use serde_json::{Value, json};
-use switchyard::exercise::{self, beat};
-use switchyard::{builtin, clock::Time, session::Session};
+use switchyard_api::exercise::{self, beat};
+use switchyard_api::{builtin, clock::Time, session::Session};
 use xtask::{scope::report_if_missing, server::Server, site, step::find_on_path};
 
 use crate::{

@@ -12,7 +12,7 @@ use crate::harness::{Page, with_page};
 use anyhow::{Context, Result, ensure};
 use fantoccini::key::Key;
 use serde_json::json;
-use switchyard::scenario::{Input, Intervention};
+use switchyard::scenario::Input;
 use visitor::{CALM_TIME, Device, Visitor, by_id};
 
 const VOTE_REQUEST: &str = "[data-name=RequestVote]";
@@ -120,7 +120,7 @@ async fn keys_alone_drop_partition_and_mend() -> Result<()> {
         page.press(&[Key::Tab, Key::Home, Key::Right]).await?;
         page.expect_focus("wire-n1-n3").await?;
         page.press(&[Key::Enter]).await?;
-        let mend = Intervention::MendLink("n1", "n3").into();
+        let mend = Input::MendLink("n1".into(), "n3".into());
         let inputs = visitor.inputs(4).await?;
         ensure!(inputs[1..] == [Input::Drop(dropped), minority_partition(), mend], "{inputs:?}");
         page.expect_focus("wire-n1-n3").await.map(drop)
@@ -146,7 +146,7 @@ async fn a_near_miss_catches_a_moving_message_and_playback_waits_for_its_card() 
         visitor.expect("[data-playing=true]").await?;
         page.set_playing(false).await?;
         let inputs = visitor.inputs(2).await?;
-        ensure!(matches!(inputs[1].intervention(), Some(Intervention::DelayMessage { .. })));
+        ensure!(matches!(inputs[1], Input::DelayMessage { .. }));
         Ok(())
     })
     .await

@@ -7,7 +7,7 @@ use anyhow::{Context, Result, ensure};
 use fantoccini::{Locator, key::Key};
 use serde_json::json;
 use switchyard::session::Session;
-use switchyard::{builtin, clock::Time, link, scenario::RunConfig, subject::PictureKind};
+use switchyard_api::{builtin, clock::Time, link, scenario::Scenario, subject::PictureKind};
 use switchyard_view::pictures::Knob;
 use switchyard_view::{pictures::Picture, player::Player, text::Lang};
 
@@ -27,9 +27,9 @@ const CASES: [(&str, u64); 10] = [
 ];
 
 /// Returns the screen-reader description of the scenario's picture at time `at`, computed natively.
-fn description(config: RunConfig, at: Time) -> Result<Vec<String>> {
-    let picture = Picture::for_config(&config);
-    let mut player = Player::new(config).map_err(anyhow::Error::msg)?;
+fn description(scenario: Scenario, at: Time) -> Result<Vec<String>> {
+    let picture = Picture::for_scenario(&scenario);
+    let mut player = Player::new(scenario).map_err(anyhow::Error::msg)?;
     player.seek(at);
     Ok((picture.describe)(&player.frame(), Lang::En))
 }
@@ -56,20 +56,24 @@ async fn each_knob_runs_the_same_seed_again() -> Result<()> {
         page.open_default().await?;
 
         for (key, millis) in CASES {
-            let config = builtin::config(key).context("the scenario is built in")?;
+            let scenario = builtin::scenario(key).context("the scenario is built in")?;
             let at = Time(millis * 1_000);
-            let link = link::encode(&config.scenario, &[], at, None);
+            let link = link::encode(&scenario, &[], at, None);
             page.evaluate::<String>("return location.hash = arguments[0]", vec![json!(link)])
                 .await?;
-            let kind = PictureKind::from_model(Session::from_config(config.clone())?.model());
+            let kind = PictureKind::from_model(Session::new(scenario.clone())?.model());
             wait_for_picture(page, kind.key()).await?;
-            let before = description(config.clone(), at)?;
+            let before = description(scenario.clone(), at)?;
             expect_description(page, &before).await?;
 
-            let knob = Knob::for_config(&config, Lang::En).context("the picture has a knob")?;
+            let knob = Knob::for_scenario(&scenario, Lang::En).context("the picture has a knob")?;
             let mut ends = Vec::new();
             for (index, press) in [(0, Key::Home), (knob.choices.len() - 1, Key::End)] {
-                ends.push((index, press, description(knob.choices[index].apply_to(&config)?, at)?));
+                ends.push((
+                    index,
+                    press,
+                    description(knob.choices[index].apply_to(&scenario)?, at)?,
+                ));
             }
             let (index, press, after) = ends
                 .into_iter()
@@ -101,8 +105,8 @@ async fn a_knob_keeps_the_focus_from_its_first_value_to_its_last() -> Result<()>
         page.simulate_first_visit().await?;
         for key in ["feedback", "metastable"] {
             page.open(&format!("#{key}")).await?;
-            let config = builtin::config(key).context("the scenario is built in")?;
-            let knob = Knob::for_config(&config, Lang::En).context("the picture has a knob")?;
+            let scenario = builtin::scenario(key).context("the scenario is built in")?;
+            let knob = Knob::for_scenario(&scenario, Lang::En).context("the picture has a knob")?;
             page.expect_text("knob-value", &[&knob.choices[knob.chosen].label]).await?;
             let focus =
                 "document.querySelector('.knob :is([type=range], :checked)').focus(); return true";

@@ -5,7 +5,7 @@ use fantoccini::key::Key;
 use serde::Deserialize;
 use serde_json::Value;
 use switchyard::clock::Time;
-use switchyard::{builtin, cost, link};
+use switchyard_api::{builtin, cost, link};
 
 use crate::{
     harness::{Page, sample_evenly, with_page},

@@ -109,7 +109,7 @@ async fn a_remote_leads_from_the_question_to_the_answer() -> Result<()> {
         // The link reopens in presentation mode. Its one input is the manual crash.
         let link = page.wait_for("the address", async || {
             let address = page.client.current_url().await?;
-            let link = switchyard::link::decode(address.as_str());
+            let link = switchyard::link::RunLink::decode(address.as_str());
             Ok(link
                 .is_ok_and(|link| link.view.contains_key("present") && link.inputs().len() == 1)
                 .then_some(address))

@@ -2,7 +2,7 @@
 //! selector, and deliberately broken protocol rules.
 
 use anyhow::{Context, Result, ensure};
-use switchyard::{builtin, clock::Time, link};
+use switchyard_api::{builtin, clock::Time, link};
 
 use crate::harness::{Page, sample_evenly, with_page};
 

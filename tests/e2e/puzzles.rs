@@ -3,7 +3,7 @@
 
 use anyhow::{Result, ensure};
 use fantoccini::Locator;
-use switchyard::exercise::puzzle;
+use switchyard_api::exercise::puzzle;
 
 use crate::harness::with_page;
 

@@ -6,7 +6,7 @@ mod cases;
 
 use anyhow::{Context, Result, bail, ensure};
 use serde_json::json;
-use switchyard::lab::external::Checker;
+use switchyard_laboratory::external::Checker;
 use switchyard_own_raft::{Batch, BatchResult, FreeAction, FreePlan, FreeRun, Stage, Verdict};
 use switchyard_support::Edited as _;
 use switchyard_view::worker::WorkerRequest;

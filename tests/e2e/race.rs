@@ -3,7 +3,7 @@
 
 use anyhow::{Context, Result, ensure};
 use serde_json::json;
-use switchyard::{
+use switchyard_api::{
     builtin,
     clock::Time,
     link,
@@ -76,7 +76,7 @@ async fn lanes_race_on_one_clock_and_their_policies_can_be_changed() -> Result<(
         // A shared link includes the lanes.
         let address = page.wait_for("a link with lanes", async || {
             let address = page.client.current_url().await?;
-            Ok(link::decode(address.as_str())
+            Ok(link::RunLink::decode(address.as_str())
                 .ok()
                 .filter(|link| link.lanes.len() == 3)
                 .map(|_| address))

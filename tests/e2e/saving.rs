@@ -5,7 +5,7 @@ use std::{fs, path::PathBuf};
 use anyhow::{Context, Result, ensure};
 use fantoccini::key::Key;
 use serde_json::json;
-use switchyard::link;
+use switchyard_api::link;
 
 use crate::{
     files::open_file,
@@ -79,7 +79,10 @@ async fn saved_runs_are_exported_and_imported() -> Result<()> {
 
         page.click("export-run").await?;
         let single_run = wait_for_download(page, &folder, "Second.switchyard").await?;
-        ensure!(link::decode(&single_run)?.inputs().len() == 1, "the file is not the run's link");
+        ensure!(
+            link::RunLink::decode(&single_run)?.inputs().len() == 1,
+            "the file is not the run's link"
+        );
         page.click("export-runs").await?;
         let status = page.expect_text("saved-said", &["switchyard-"]).await?;
         let bundle_name = status.split_whitespace().last().context("the file has a name")?;
@@ -193,7 +196,7 @@ async fn blocked_storage_is_reported_and_a_file_is_offered() -> Result<()> {
         page.click("take-offer").await?;
         let note = page.expect_text("note", &["Saved as the file"]).await?;
         let text = wait_for_download(page, &folder, note.trim_start_matches("Saved as the file ")).await?;
-        ensure!(link::decode(&text)?.inputs().len() == 1);
+        ensure!(link::RunLink::decode(&text)?.inputs().len() == 1);
         open_saved_runs(page).await?;
         page.expect_text("saved-said", &["does not let the page keep anything", "Save as a file"]).await?;
         Ok(())

@@ -9,7 +9,7 @@ use std::{fs, path::Path, process::Command};
 use anyhow::{Error, Result, ensure};
 use base64::{Engine as _, prelude::BASE64_STANDARD};
 use serde_json::{Value, json};
-use switchyard::exercise::{self, Assignment};
+use switchyard_api::exercise::{self, Assignment};
 use xtask::{scope::report_if_missing, server::Server, tools};
 
 use crate::accessibility::{axe_source, check_accessibility};

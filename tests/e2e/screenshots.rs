@@ -11,7 +11,7 @@ use std::{fs, path::Path};
 use anyhow::{Context, Result, anyhow, ensure};
 use fantoccini::key::Key;
 use serde_json::json;
-use switchyard::{
+use switchyard_api::{
     builtin,
     clock::{Duration, Time},
     link,
@@ -229,7 +229,7 @@ script:
 /// Returns a link to a time in the default scenario at which one worker is down, the others are
 /// busy, and task messages are in flight.
 pub fn busy_cluster_link() -> Result<String> {
-    let (key, _) = builtin::ALL_SCENARIOS.first().context("there are built-in scenarios")?;
+    let (key, _) = builtin::SCENARIOS.first().context("there are built-in scenarios")?;
     let scenario = builtin::scenario(key).context("the first has its own key")?;
     let mut session = Session::new(scenario.clone()).map_err(|problem| anyhow!("{problem}"))?;
     let mut best_score = 0;

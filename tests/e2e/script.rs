@@ -3,10 +3,10 @@
 
 use anyhow::{Result, ensure};
 use fantoccini::key::Key;
-use switchyard::builtin;
 use switchyard::clock::Time;
-use switchyard::link::Link;
+use switchyard::link::RunLink;
 use switchyard::script::{Role, Script};
+use switchyard_api::builtin;
 
 use crate::accessibility::{axe_source, check_accessibility};
 use crate::editor::{expect_code, wait_for_editor};
@@ -83,7 +83,7 @@ async fn an_endless_loop_from_a_link_stops_at_its_line_and_the_page_answers() ->
             .with_script(Role::Queue, endless);
         page.open(&format!(
             "#{}",
-            Link { at: Time(20_000_000), ..Link::from_scenario(scenario) }.encode()
+            RunLink { at: Time(20_000_000), ..RunLink::from_scenario(scenario) }.encode()
         ))
         .await?;
         page.expect_text("script-fault", &["stopped the run", "Line 3"]).await?;

@@ -2,7 +2,7 @@
 
 use anyhow::{Context, Result, ensure};
 use serde_json::json;
-use switchyard::link;
+use switchyard_api::link;
 
 use crate::harness::{Page, with_page};
 
@@ -25,7 +25,7 @@ async fn a_copied_link_opens_the_same_state_for_somebody_else() -> Result<()> {
         // The copied link replays the inputs, and then pauses where it was shared.
         let link = copy_share_link(page).await?;
         let fragment = link.split_once('#').context("the link has a fragment")?.1;
-        ensure!(link::decode(fragment)?.view.contains_key("replay"), "{link}");
+        ensure!(link::RunLink::decode(fragment)?.view.contains_key("replay"), "{link}");
         let other = page.open_another_browser().await?;
         other.client.goto(&link).await?;
         let opened = other.wait_for("the same moment", async || {

@@ -9,7 +9,7 @@ use std::collections::BTreeMap;
 use anyhow::{Context, Result, bail, ensure};
 use fantoccini::key::Key;
 use serde_json::{Value, json};
-use switchyard::{builtin, clock::Time, exercise, link::RunLink};
+use switchyard_api::{builtin, clock::Time, exercise, link::RunLink};
 use xtask::scope::is_full_run;
 
 use crate::harness::{Page, sample_evenly, with_page};
@@ -63,7 +63,8 @@ async fn the_landing_figure_the_story_and_the_game_need_no_playground() -> Resul
 async fn a_figure_with_a_link_to_a_built_in_scenario_runs_in_the_small_program() -> Result<()> {
     with_page("small_link", async |page| {
         prepare(page).await?;
-        let mut link = RunLink::from_config(builtin::config("leader-crash").context("built in")?);
+        let mut link =
+            RunLink::from_scenario(builtin::scenario("leader-crash").context("built in")?);
         link.link.at = Time(2_000_000);
         open_figure(page, json!({ "scenario": link.encode() })).await?;
         expect_program(page, SMALL).await?;
@@ -197,7 +198,7 @@ async fn the_menu_hands_over_the_story_at_its_step() -> Result<()> {
 
 #[tokio::test]
 async fn a_host_does_not_notice_that_its_command_has_started_the_playground() -> Result<()> {
-    let mut variant = RunLink::from_config(builtin::config("convoy-fcfs").context("built in")?);
+    let mut variant = RunLink::from_scenario(builtin::scenario("convoy-fcfs").context("built in")?);
     variant.link.at = Time(2_000_000);
     let commands = [
         ("act", "set_balance: {power_of_d_choices: {choices: 2}}".to_owned()),
@@ -253,7 +254,7 @@ async fn a_command_is_refused_after_a_failed_download_and_the_next_one_retries()
         prepare(page).await?;
         block_urls(page, &["*switchyard-web-*"]).await?;
         open_figure(page, json!({ "scenario": "raft-sandbox" })).await?;
-        let variant = RunLink::from_config(builtin::config("convoy-fcfs").context("built in")?);
+        let variant = RunLink::from_scenario(builtin::scenario("convoy-fcfs").context("built in")?);
         let variant = variant.encode();
 
         let script = "return probe.figure.vary(arguments[0]).then(() => false, () => true)";

@@ -5,7 +5,7 @@ use anyhow::{Context, Result, ensure};
 use fantoccini::{Locator, key::Key};
 use serde_json::{Value, json};
 use std::{fs, time::Duration};
-use switchyard::{clock::Time, link, scenario::Input, session::Session};
+use switchyard_api::{clock::Time, link, scenario::Input, session::Session};
 use switchyard_support::Edited as _;
 use tokio::time::sleep;
 
@@ -28,7 +28,7 @@ fn link_and_fingerprints() -> Result<(String, [String; 2])> {
     session.seek(Time(4_000_000));
     let start_fingerprint = session.fingerprint();
     let run = link::encode(
-        &session.config().scenario,
+        &session.scenario(),
         session.inputs(),
         session.now(),
         Some(start_fingerprint.value()),

@@ -6,8 +6,8 @@ use crate::harness::{Page, scratch_dir, with_page};
 use anyhow::{Result, ensure};
 use serde_json::json;
 use switchyard::exercise::Assignment;
-use switchyard::homework::{BankFormat, Homework, HomeworkOptions};
 use switchyard::scenario::{Step, from_text};
+use switchyard_api::homework::{BankFormat, Homework, HomeworkOptions};
 
 const CUSTOM_EXERCISE: &str = "title: Mine\ntask: Fill the queue.\nscenario: single-queue\nset: [until=60s, 'expect={}']\n\
                    may: [pause]\ninputs_max: 1\nreach: [{when: queue of server >= 10, say: Full}]";

@@ -5,7 +5,7 @@ use anyhow::{Context, Result, ensure};
 use fantoccini::key::Key;
 use serde::Deserialize;
 use serde_json::json;
-use switchyard::{builtin, clock::Time, link};
+use switchyard_api::{builtin, clock::Time, link};
 
 use crate::harness::{Page, with_page};
 

@@ -2,7 +2,7 @@
 //! (native and WebAssembly), before it exhausts the stack or the memory.
 
 use switchyard::scenario::Scenario;
-use switchyard::{import, link};
+use switchyard_api::{import, link};
 use wasm_bindgen_test::wasm_bindgen_test;
 
 #[track_caller]
@@ -25,7 +25,7 @@ fn oversized_input_is_refused() {
         "the file has 11 MB: expected at most 10 MB",
     );
     assert_refused(
-        link::decode(&"A".repeat(link::LINK_LIMIT + 1)),
+        link::RunLink::decode(&"A".repeat(link::LINK_LIMIT + 1)),
         "the link has more than 4000000 characters",
     );
 }

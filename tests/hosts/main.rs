@@ -9,14 +9,14 @@ mod parsing;
 mod scripts;
 
 use std::fmt::Write as _;
-use switchyard::builtin::ALL_SCENARIOS;
+use switchyard::builtin::SCENARIOS;
 use switchyard::clock::Time;
-use switchyard::consensus::{Consensus, profile};
 use switchyard::policy::Family as _;
 use switchyard::rng::Rng;
-use switchyard::scenario::RunConfig;
+use switchyard::scenario::Scenario;
 use switchyard::trace::{Discard, Fingerprint};
 use switchyard::world::World;
+use switchyard_api::consensus::{Consensus, profile};
 use wasm_bindgen_test::wasm_bindgen_test;
 
 #[cfg(target_arch = "wasm32")]
@@ -39,10 +39,10 @@ fn every_built_in_scenario_leaves_the_same_trace() {
         .filter_map(|entry| profile(entry.key))
         .flat_map(|profile| profile.mistakes);
     for (key, text) in
-        ALL_SCENARIOS.iter().copied().chain(protocol_bugs.map(|bug| (bug.key, bug.example)))
+        SCENARIOS.iter().copied().chain(protocol_bugs.map(|bug| (bug.key, bug.example)))
     {
-        let config = RunConfig::parse(text).expect("built-in scenarios read");
-        let mut world = World::from_config(&config).expect("built-in scenarios are sound");
+        let scenario = Scenario::parse(text).expect("built-in scenarios read");
+        let mut world = World::new(&scenario).expect("built-in scenarios are sound");
         let mut fingerprint = Fingerprint::default();
         let mut whole_events = Fingerprint::default();
         // A fingerprint alone hashes each event from its parts, but beside a sink it hashes it

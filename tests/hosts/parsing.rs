@@ -1,17 +1,17 @@
 //! Scenarios, share links and other formats are read alike on every host, native or WebAssembly.
 
-use switchyard::builtin::ALL_SCENARIOS;
+use switchyard::builtin::SCENARIOS;
 use switchyard::clock::Time;
-use switchyard::scenario::{RunConfig, Scenario};
-use switchyard::{import, link};
+use switchyard::scenario::Scenario;
+use switchyard_api::{import, link};
 use wasm_bindgen_test::wasm_bindgen_test;
 
 #[wasm_bindgen_test(unsupported = test)]
 fn every_built_in_scenario_reads_back_from_its_text() {
-    for (key, text) in ALL_SCENARIOS {
-        let config = RunConfig::parse(text).expect("built-in scenarios read");
+    for (key, text) in SCENARIOS {
+        let scenario = Scenario::parse(text).expect("built-in scenarios read");
         assert!(
-            RunConfig::parse(&config.to_yaml()).is_ok_and(|reparsed| reparsed == config),
+            Scenario::parse(&scenario.to_yaml()).is_ok_and(|reparsed| reparsed == scenario),
             "{key}"
         );
     }
@@ -24,8 +24,8 @@ fn a_link_keeps_numbers_of_more_than_32_bits() {
     let at = Time(1 << 40);
     // The fingerprint is the hash of a run's events.
     let fingerprint = Some(u64::MAX);
-    let decoded =
-        link::decode(&link::encode(&scenario, &[], at, fingerprint)).expect("it was written here");
+    let decoded = link::RunLink::decode(&link::encode(&scenario, &[], at, fingerprint))
+        .expect("it was written here");
     assert_eq!(decoded.scenario.seed, u64::MAX);
     assert_eq!(decoded.at, at);
     assert_eq!(decoded.fingerprint, fingerprint);

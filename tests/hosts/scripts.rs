@@ -4,8 +4,8 @@
 use std::fmt::Write as _;
 use switchyard::clock::Time;
 use switchyard::scenario::Scenario;
-use switchyard::script::{Role, Script, compile_and_list_params};
 use switchyard::session::Session;
+use switchyard_api::script::{Role, Script, compile_and_list_params};
 use wasm_bindgen_test::wasm_bindgen_test;
 
 const SCENARIO: &str = "version: 1

@@ -12,10 +12,10 @@ use fantoccini::{
 };
 use serde::Deserialize;
 use serde_json::json;
-use switchyard::{
+use switchyard_api::{
     builtin,
     clock::Time,
-    link::{self, Link},
+    link::{self, RunLink},
 };
 
 use crate::harness::Page;
@@ -198,9 +198,9 @@ impl Page {
 
     /// Opens a built-in scenario, paused at time `at`.
     pub async fn open_at(&self, key: &str, at: Time) -> Result<()> {
-        let config = builtin::config(key).with_context(|| format!("{key} is not built in"))?;
-        let mut shared = link::RunLink::from_config(config);
-        shared.link.at = at;
+        let scenario = builtin::scenario(key).with_context(|| format!("{key} is not built in"))?;
+        let mut shared = RunLink::from_scenario(scenario);
+        shared.at = at;
         self.open(&format!("#{}", shared.encode())).await
     }
 
@@ -471,10 +471,10 @@ impl Page {
     }
 
     /// Waits until the URL encodes the displayed time, and returns the decoded link.
-    pub async fn current_link(&self) -> Result<Link> {
+    pub async fn current_link(&self) -> Result<RunLink> {
         self.wait_for("the address to be about this moment", async || {
             let address = self.client.current_url().await?;
-            let Ok(link::RunLink { link, .. }) = link::RunLink::decode(address.as_str()) else {
+            let Ok(link) = RunLink::decode(address.as_str()) else {
                 return Ok(None);
             };
             let shown = self.snapshot().await?.seconds();

@@ -21,12 +21,12 @@ use std::num::NonZero;
 use std::ops::Range;
 use std::{panic, thread};
 use switchyard::clock::{Duration, Time};
-use switchyard::consensus::{Consensus, ControlPolicy, MISTAKE_PARAM_KEY, profile};
 use switchyard::policy::Family;
 use switchyard::rng::Rng;
 use switchyard::scenario::Scenario;
 use switchyard::trace::Invariant;
 use switchyard::world::World;
+use switchyard_api::consensus::{Consensus, ControlPolicy, MISTAKE_PARAM_KEY, profile};
 
 /// The number of tasks in a run under load.
 pub const TASKS: u64 = 50;

@@ -16,7 +16,7 @@ use serde_json::Value;
 use situations::{Catalog, set_field};
 use std::num::NonZero;
 use std::thread;
-use switchyard::scenario::RunConfig;
+use switchyard::scenario::Scenario;
 
 /// The result of testing a field in one context, ordered from the weakest finding to the strongest.
 #[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord)]
@@ -49,7 +49,7 @@ fn try_values(base: &Value, field: &Field, values: &[Value]) -> Finding {
             });
         }
 
-        let scenario = match RunConfig::parse(&document.to_string()) {
+        let scenario = match Scenario::parse(&document.to_string()) {
             Ok(scenario) => scenario,
             Err(error) => {
                 finding = finding.max(Finding::Refused(error.to_string()));
@@ -69,7 +69,7 @@ fn try_values(base: &Value, field: &Field, values: &[Value]) -> Finding {
         }
 
         let [note, baseline_note] = [&scenario, baseline]
-            .map(|config| config.notes().into_iter().find(|note| field.overlaps(&note.path)));
+            .map(|scenario| scenario.notes().into_iter().find(|note| field.overlaps(&note.path)));
         if note.is_some() && finding == Finding::Noted {
             continue;
         }

@@ -10,10 +10,10 @@ use roxmltree::{Document, Node};
 use std::fs;
 use std::panic::{AssertUnwindSafe, catch_unwind};
 use std::path::{Path, PathBuf};
-use switchyard::builtin;
 use switchyard::clock::Time;
-use switchyard::scenario::{RunConfig, from_text};
-use switchyard::subject::PictureKind;
+use switchyard::scenario::{Scenario, from_text};
+use switchyard_api::builtin;
+use switchyard_api::subject::PictureKind;
 use switchyard_diagram::svg::{Colour, SvgBuilder};
 use switchyard_support::scope::quick_or_full;
 use switchyard_tests::soak::progress;
@@ -33,8 +33,8 @@ const RUNS: [(&str, u64, ColourScheme, Lang); 6] = [
 ];
 
 fn figure(key: &str, millis: u64, request: &FigureOptions) -> String {
-    let config = builtin::config(key).expect("the scenario is built in");
-    draw(&mut Player::new(config).expect("the scenario is valid"), Time(millis * 1_000), request)
+    let scenario = builtin::scenario(key).expect("the scenario is built in");
+    draw(&mut Player::new(scenario).expect("the scenario is valid"), Time(millis * 1_000), request)
 }
 
 fn every_figure() -> impl Iterator<Item = (String, String)> {
@@ -161,7 +161,7 @@ fn text_lies_within_the_figure() {
 
 /// Draws a scenario's picture with its caption and description, before and after user inputs, and
 /// for a sample of the values of its adjustable parameter (`knob`).
-fn check_picture_renders(config: RunConfig) {
+fn check_picture_renders(scenario: Scenario) {
     const INPUTS: [&str; 8] = [
         "add_node: {cpu: 3}",
         "crash: NODE",
@@ -173,7 +173,7 @@ fn check_picture_renders(config: RunConfig) {
         "crash: leader",
     ];
 
-    let picture = Picture::for_config(&config);
+    let picture = Picture::for_scenario(&scenario);
     // Every run can be shown as the whole cluster, too.
     let cluster = Picture::of_kind(PictureKind::Cluster);
     let check_render = |player: &mut Player| {
@@ -195,18 +195,19 @@ fn check_picture_renders(config: RunConfig) {
         }
     };
 
-    let choices = Knob::for_config(&config, Lang::En).map(|knob| knob.choices).unwrap_or_default();
+    let choices =
+        Knob::for_scenario(&scenario, Lang::En).map(|knob| knob.choices).unwrap_or_default();
     for variant in choices
         .iter()
         .step_by(choices.len() / 10 * 2 + 1)
-        .filter_map(|choice| choice.apply_to(&config).ok())
+        .filter_map(|choice| choice.apply_to(&scenario).ok())
     {
         let mut player = Player::new(variant).expect("the scenario was validated");
         player.seek(Time(700_000));
         check_render(&mut player);
     }
 
-    let mut player = Player::new(config).expect("the scenario is valid");
+    let mut player = Player::new(scenario).expect("the scenario is valid");
     for (second, input) in (1..).zip(INPUTS) {
         let node =
             player.view().workers.first().map_or_else(String::new, |worker| worker.name.clone());
@@ -226,8 +227,8 @@ fn pictures_survive_random_scenarios_and_user_inputs() {
     // Reuse the random scenarios of the soak test for progress (liveness).
     let generated = (0..quick_or_full(40, 1_000))
         .map(|seed| (format!("seed {seed}"), progress::scenario(seed).into()));
-    let keys = builtin::ALL_SCENARIOS.iter().map(|(key, _)| *key).step_by(quick_or_full(4, 1));
-    let built_in = keys.filter_map(|key| Some((key.to_owned(), builtin::config(key)?)));
+    let keys = builtin::SCENARIOS.iter().map(|(key, _)| *key).step_by(quick_or_full(4, 1));
+    let built_in = keys.filter_map(|key| Some((key.to_owned(), builtin::scenario(key)?)));
     let fails = |(name, scenario)| {
         catch_unwind(AssertUnwindSafe(|| check_picture_renders(scenario))).is_err().then_some(name)
     };

@@ -16,11 +16,11 @@ use proptest::sample::select;
 use proptest::test_runner::{Config, RngSeed, TestRunner};
 use std::cell::Cell;
 use std::sync::LazyLock;
-use switchyard::builtin;
 use switchyard::clock::Time;
-use switchyard::link::{self, Link};
 use switchyard::scenario::{Input, Policies, Scenario, Step};
 use switchyard::session::Session;
+use switchyard_api::builtin;
+use switchyard_api::link::{self, RunLink};
 use switchyard_view::embed::EmbedOptions;
 use switchyard_view::embed::host_messages::{self, HostCommand};
 use switchyard_view::player::Player;
@@ -49,7 +49,7 @@ fn run_cases<S: Strategy>(
     let valid = Cell::new(0);
     let refused = Cell::new(0);
     let rng_seed = RngSeed::Fixed(1);
-    let config = Config {
+    let scenario = Config {
         cases,
         failure_persistence: None,
         max_shrink_iters: 200,
@@ -57,7 +57,7 @@ fn run_cases<S: Strategy>(
         ..Config::default()
     };
 
-    let result = TestRunner::new(config).run(strategy, |input| {
+    let result = TestRunner::new(scenario).run(strategy, |input| {
         let counter = match outcome(input)? {
             Outcome::Valid => &valid,
             Outcome::Refused => &refused,
@@ -105,16 +105,16 @@ static LINKS: LazyLock<Vec<String>> = LazyLock::new(|| {
     branched.apply_input(Input::Crash("w2".to_owned())).expect("the node is up before its crash");
     branched.compare(Some(branched.branches()[0].id));
     // A race compares sets of policies, one in each lane.
-    let race = Link {
+    let race = RunLink {
         lanes: vec![custom.policies.clone(), Policies::default()],
-        ..Link::from_scenario(custom.clone())
+        ..RunLink::from_scenario(custom.clone())
     };
     let leader = builtin::scenario("leader-crash").expect("the scenario is built in");
     vec![
         link::encode(&leader, &[], Time(7), Some(9)),
         link::encode(&custom, &[crash(5_000)], Time(20_000), None),
         link::encode(&Scenario { seed: 99, ..leader }, &[crash(1)], Time(20_000), None),
-        link::RunLink::from_session(&branched).encode(),
+        RunLink::from_session(&branched).encode(),
         race.encode(),
     ]
 });
@@ -136,14 +136,14 @@ fn fragment() -> impl Strategy<Value = String> {
 #[test]
 fn a_fragment_gives_a_clear_error_or_a_valid_state() {
     run_cases(CASES, &fragment(), |fragment| {
-        let link = match link::decode(&fragment) {
+        let link = match RunLink::decode(&fragment) {
             Ok(link) => link,
             Err(error) => return check_refusal(&error.to_string()),
         };
         prop_assert_eq!(link.scenario.check(), Ok(()));
-        let round_trip = link::decode(&link.encode());
+        let round_trip = RunLink::decode(&link.encode());
         prop_assert_eq!(round_trip.as_ref(), Ok(&link));
-        match (Link { at: link.at.min(RUN_LIMIT), ..link }).open() {
+        match (RunLink { at: link.at.min(RUN_LIMIT), ..link }).open() {
             Ok((session, _)) => {
                 prop_assert!(session.now() <= RUN_LIMIT);
                 prop_assert!(!session.branches().is_empty());
@@ -212,7 +212,7 @@ fn attributes_give_a_clear_error_or_a_valid_state() {
             Ok((player, ui)) => {
                 prop_assert!(options.autoplay || !player.is_playing());
                 prop_assert_eq!(ui.embed, Some(options.layout));
-                prop_assert_eq!(player.session().borrow().config().check(), Ok(()));
+                prop_assert_eq!(player.session().borrow().scenario().check(), Ok(()));
                 Ok(Outcome::Valid)
             }
             Err(error) => check_refusal(error.english()),
@@ -268,7 +268,7 @@ fn message() -> impl Strategy<Value = (String, String)> {
         6 => (verb("act"), mutated_text(valid_inputs())),
         1 => (verb("act"), "(crash|read|isolate|transfer): [a-z]{1200,2000}"),
         2 => (verb("seek"), prop_oneof!["[-0-9.e]{1,12}(s|ms|us|h|d)?", mutated_text(vec!["12.5s".to_owned(), "3ms".to_owned()])]),
-        1 => (verb("vary"), mutated_text(vec![link::RunLink::from_config(builtin::scenario("convoy-fcfs").expect("the scenario is built in").into()).encode()])),
+        1 => (verb("vary"), mutated_text(vec![RunLink::from_scenario(builtin::scenario("convoy-fcfs").expect("the scenario is built in").into()).encode()])),
         1 => (mutated_text(["play", "pause", "reset", "state"].map(str::to_owned).to_vec()), any::<String>()),
     ]
 }
@@ -302,8 +302,8 @@ fn execute_messages(messages: Vec<(String, String)>) -> Result<Outcome, TestCase
                 player.seek(to.min(Time(500_000)));
                 Outcome::Valid
             }
-            Ok(HostCommand::LoadVariant(link)) => match link::RunLink::decode(&link) {
-                Ok(link) => Player::new(link.to_config())
+            Ok(HostCommand::LoadVariant(link)) => match RunLink::decode(&link) {
+                Ok(link) => Player::new(link.to_scenario())
                     .map_or_else(|error| check_refusal(&error), |_| Ok(Outcome::Valid))?,
                 Err(error) => check_refusal(&error.to_string())?,
             },

@@ -5,13 +5,13 @@
 
 use std::fmt::Debug;
 use switchyard::clock::Time;
-use switchyard::import::{self, Imported};
 use switchyard::link::RunLink;
 use switchyard::predicate::Predicate;
-use switchyard::scenario::RunConfig;
-use switchyard::script::{self, Role, Script, ScriptError};
+use switchyard::scenario::Scenario;
 use switchyard::trace::Fingerprint;
 use switchyard::world::World;
+use switchyard_api::import::{self, Imported};
+use switchyard_api::script::{self, Role, Script, ScriptError};
 use switchyard_text::{Language, is_full_width, with_language};
 
 /// A scenario with a setting that has no effect, and a step that its run skips.
@@ -54,7 +54,7 @@ fn scenario_errors_are_in_the_selected_language() {
         ("nodes: []", "缺少“version”：场景以 version: 1 开头"),
     ];
     for (text, expected) in cases {
-        let error = with_language(Language::Zh, || RunConfig::parse(text).unwrap_err().to_string());
+        let error = with_language(Language::Zh, || Scenario::parse(text).unwrap_err().to_string());
         assert!(error.contains(expected), "{error}");
     }
 }
@@ -111,7 +111,7 @@ fn imported_scenarios_do_not_depend_on_the_language() {
 fn links_do_not_depend_on_the_language() {
     for file in FILES {
         same_in_both_languages(|| {
-            RunLink::from_config(RunConfig::from(open(file).scenario)).encode()
+            RunLink::from_scenario(Scenario::from(open(file).scenario)).encode()
         });
     }
 }
@@ -125,8 +125,8 @@ fn fingerprints_do_not_depend_on_the_language() {
 #[test]
 fn an_exported_database_does_not_depend_on_the_language() {
     let bytes = same_in_both_languages(|| {
-        let config = RunConfig::parse(SCENARIO_WITH_NOTES).unwrap();
-        switchyard_database::save_run("notes.yaml", &config, Time::NEVER).unwrap()
+        let scenario = Scenario::parse(SCENARIO_WITH_NOTES).unwrap();
+        switchyard_database::save_run("notes.yaml", &scenario, Time::NEVER).unwrap()
     });
     assert!(String::from_utf8_lossy(&bytes).contains("has no effect"));
 }
@@ -145,7 +145,7 @@ fn open((name, text): (&str, &str)) -> Imported {
 
 /// Returns the finished simulation and its fingerprint, which is the hash of its events.
 fn run() -> (World, Fingerprint) {
-    let mut world = World::from_config(&RunConfig::parse(SCENARIO_WITH_NOTES).unwrap()).unwrap();
+    let mut world = World::new(&Scenario::parse(SCENARIO_WITH_NOTES).unwrap()).unwrap();
     let mut fingerprint = Fingerprint::default();
     world.run(Time::NEVER, &mut fingerprint);
     (world, fingerprint)

@@ -2,10 +2,10 @@
 //! 30 under `--all`. Their figures may differ, but no run may panic, get stuck or contradict itself.
 
 use std::ops::Range;
-use switchyard::builtin::ALL_SCENARIOS;
+use switchyard::builtin::SCENARIOS;
 use switchyard::lab::{LabInput, builtins};
 use switchyard::progress::Cause;
-use switchyard::scenario::RunConfig;
+use switchyard::scenario::Scenario;
 use switchyard::world::World;
 use switchyard_diagram::{JudgedRecording, Language};
 use switchyard_support::scope::quick_or_full;
@@ -18,14 +18,14 @@ fn other_seeds() -> Range<u64> {
 }
 
 /// Runs a scenario to its end, and returns the first thing that is wrong with the run.
-fn check_scenario(config: &RunConfig) -> Result<(), String> {
-    let mut world = World::from_config(config).map_err(|error| error.to_string())?;
+fn check_scenario(scenario: &Scenario) -> Result<(), String> {
+    let mut world = World::new(scenario).map_err(|error| error.to_string())?;
     if !world.run_with_step_limit(world.end_time(), STEPS_MAX, &mut ()) {
         return Err(format!("{STEPS_MAX} steps until {}", world.now()));
     }
 
     let may_be_unsafe =
-        config.scenario.expect.get("control.broken").is_some_and(|bounds| bounds.min > Some(0.0));
+        scenario.expect.get("control.broken").is_some_and(|bounds| bounds.min > Some(0.0));
     if let Some(violation) = world.violation()
         && !may_be_unsafe
     {
@@ -57,10 +57,10 @@ fn check_scenario(config: &RunConfig) -> Result<(), String> {
 #[test]
 fn no_scenario_gets_stuck_or_contradicts_itself() {
     let mut failures = Vec::new();
-    for (key, text) in ALL_SCENARIOS {
+    for (key, text) in SCENARIOS {
         for seed in other_seeds() {
-            let config = RunConfig::parse_with(text, &[("seed", &seed.to_string())]).unwrap();
-            if let Err(failure) = check_scenario(&config) {
+            let scenario = Scenario::parse_with(text, &[("seed", &seed.to_string())]).unwrap();
+            if let Err(failure) = check_scenario(&scenario) {
                 failures.push(format!("switchyard run {key} --seed {seed}: {failure}"));
             }
         }
@@ -70,11 +70,11 @@ fn no_scenario_gets_stuck_or_contradicts_itself() {
 
 #[test]
 fn an_unexpected_violation_fails_the_check() {
-    let mut config = switchyard::builtin::config("lying-disk").unwrap();
-    assert_eq!(check_scenario(&config), Ok(()));
+    let mut scenario = switchyard::builtin::scenario("lying-disk").unwrap();
+    assert_eq!(check_scenario(&scenario), Ok(()));
 
-    config.scenario.expect.clear();
-    assert!(check_scenario(&config).is_err_and(|failure| failure.ends_with("is violated")));
+    scenario.expect.clear();
+    assert!(check_scenario(&scenario).is_err_and(|failure| failure.ends_with("is violated")));
 }
 
 #[test]
@@ -84,8 +84,8 @@ fn every_experiment_ends_with_a_verdict_that_agrees_with_its_run() {
             let command = format!("switchyard run {} --seed {seed}", builtin.name);
             let input = LabInput::open_with(builtin.name, &[("seed", &seed.to_string())]).unwrap();
             let Some(run) = input.recorded_run().unwrap() else {
-                let config = RunConfig::parse_with(builtin.text, &[("seed", &seed.to_string())]);
-                assert_eq!(check_scenario(&config.unwrap()), Ok(()), "{command}");
+                let scenario = Scenario::parse_with(builtin.text, &[("seed", &seed.to_string())]);
+                assert_eq!(check_scenario(&scenario.unwrap()), Ok(()), "{command}");
                 continue;
             };
 

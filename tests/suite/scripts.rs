@@ -4,7 +4,7 @@
 use serde_json::Value;
 use switchyard::builtin::SCENARIOS;
 use switchyard::clock::Time;
-use switchyard::scenario::{Binding, RunConfig, Scenario};
+use switchyard::scenario::{Binding, Scenario};
 use switchyard::script::{Role, Script};
 use switchyard::trace::{DecisionCandidate, Event, Sink};
 use switchyard::world::World;
@@ -148,8 +148,8 @@ policies:
 script: [{}]",
             crashes.join(", ")
         );
-        let config = RunConfig::parse(&text).expect("the scenario parses");
-        let mut world = World::from_config(&config).expect("the scenario is valid");
+        let scenario = Scenario::parse(&text).expect("the scenario parses");
+        let mut world = World::new(&scenario).expect("the scenario is valid");
         world.run(Time::NEVER, &mut ());
 
         assert_eq!(world.script_fault(), None);

@@ -17,7 +17,7 @@ use switchyard_api::predict::Predict;
 use switchyard_api::queue::Queue;
 use switchyard_api::rng::Rng;
 use switchyard_api::scenario::model::Model;
-use switchyard_api::scenario::{Input, Step};
+use switchyard_api::scenario::{Input, Step, from_text};
 use switchyard_api::subject::PictureKind;
 use switchyard_api::trace::{Event, EventKind};
 use switchyard_api::{builtin, program};
@@ -57,7 +57,7 @@ fn declare_list(comment: &str, name: &str, mut keys: Vec<&str>) -> String {
 fn generate_lists() -> String {
     let mut with_picture = Vec::new();
     let mut stage_only = Vec::new();
-    for (key, _) in builtin::ALL_TITLES {
+    for (key, _) in builtin::TITLES {
         if fits(&[("scenario", key), ("views", "subject")]) {
             with_picture.push(*key);
         } else if fits(&[("scenario", key)]) {
@@ -95,13 +95,13 @@ fn the_loader_lists_the_scenarios_that_the_small_program_shows() {
 
 #[test]
 fn the_small_program_opens_nothing_that_needs_a_check() {
-    let sandbox = builtin::config("raft-sandbox").expect("the scenario is built in");
-    let plain = RunLink::from_config(sandbox.clone());
+    let sandbox = builtin::scenario("raft-sandbox").expect("the scenario is built in");
+    let plain = RunLink::from_scenario(sandbox.clone());
     let mut with_input = plain.clone();
     let crash = Step { at: Time(1), input: Input::Crash("n1".to_owned()) };
-    with_input.link.tree.branches[0].inputs.push(crash);
+    with_input.tree.branches[0].inputs.push(crash);
     let mut changed = plain.clone();
-    changed.link.scenario.seed += 1;
+    changed.scenario.seed += 1;
 
     assert!(fits(&[("story", "raft")]));
     assert!(fits(&[("scenario", &plain.encode())]));
@@ -118,9 +118,9 @@ fn the_small_program_opens_nothing_that_needs_a_check() {
 
 #[test]
 fn only_the_playground_has_the_picture_of_every_built_in_scenario() {
-    for (key, _) in builtin::ALL_TITLES {
-        let config = builtin::config(key).expect("the scenario is built in");
-        let kind = PictureKind::from_model(&Model::new(&config));
+    for (key, _) in builtin::TITLES {
+        let scenario = builtin::scenario(key).expect("the scenario is built in");
+        let kind = PictureKind::from_model(&Model::new(&scenario));
         let has_picture = || Program::current().has_picture(kind);
 
         assert!(has_picture(), "{key}");
@@ -145,8 +145,8 @@ fn a_policy_has_the_same_index_in_both_programs() {
 
 /// Plays the scenario `key` under random actions, and returns all that is shown after each.
 fn journey(key: &str, seed: u64) -> Vec<String> {
-    let config = builtin::config(key).expect("the scenario is built in");
-    let mut player = Player::new(config).expect("the scenario is valid");
+    let scenario = builtin::scenario(key).expect("the scenario is built in");
+    let mut player = Player::new(scenario).expect("the scenario is valid");
     let mut rng = Rng::stream(seed, key);
     let mut shown = Vec::new();
     for _ in 0..12 {
@@ -161,7 +161,7 @@ fn journey(key: &str, seed: u64) -> Vec<String> {
             Some(verb) => format!("{verb}: {node}"),
             None => "heal: all".to_owned(),
         };
-        let input = Input::parse_action(&action).expect("the action is well formed");
+        let input = from_text::<Input>(&action).expect("the action is well formed");
         let result = player.apply_input(input);
         let task = player.session().borrow().task_input();
         let task_result = task.map(|task| player.apply_input(task));

@@ -12,7 +12,7 @@ use js_sys::{Array, Promise, Uint8Array};
 use std::rc::Rc;
 use switchyard_api::import::table::ColumnMap;
 use switchyard_api::race::{self, Curves};
-use switchyard_api::scenario::{RunConfig, from_text};
+use switchyard_api::scenario::{Scenario, from_text};
 use switchyard_browser::Worker;
 use switchyard_text::selected_language;
 use switchyard_view::library::{self, OpenError, OpenResult};
@@ -57,12 +57,11 @@ impl SweepPlan {
     ///
     /// # Errors
     /// Returns an error if the range or the number of points is invalid.
-    pub fn job(&self, config: RunConfig, choices: &[LaneChoice]) -> Result<WorkerJob, String> {
-        let settings = lane_settings(&config, choices);
-        // The `additions` are the scenario keys added after the first release.
+    pub fn job(&self, scenario: Scenario, choices: &[LaneChoice]) -> Result<WorkerJob, String> {
+        let settings = lane_settings(&scenario, choices);
         Ok(WorkerJob::Sweep {
-            scenario: Box::new(config.scenario),
-            additions: config.additions,
+            scenario: Box::new(scenario),
+
             settings,
             // A load is called ρ (rho) in queueing theory.
             rhos: self.loads()?,
@@ -243,7 +242,7 @@ mod tests {
 
     #[test]
     fn sweep_job_and_curves_round_trip_through_json() {
-        let scenario = library::builtin_config(0).unwrap().scenario;
+        let scenario = library::builtin_scenario(0).unwrap();
         let choice = LaneChoice::new(scenario.policies.clone(), Vec::new());
         let plan = SweepPlan { load_min: 0.2, load_max: 0.4, points: 2, seeds: 1 };
         let job = plan.job(scenario.clone().into(), &[choice.clone(), choice]).unwrap();

@@ -4,7 +4,7 @@
 //! engine, and a figure that is saved as a single file has none.
 
 use switchyard_api::exercise::{SeedResult, SeedRun};
-use switchyard_api::scenario::{Problem, RunConfig};
+use switchyard_api::scenario::{Problem, Scenario};
 
 /// Time for which the page simulates before it yields to the browser, in milliseconds.
 const SLICE_MS: f64 = 30.0;
@@ -13,7 +13,7 @@ const STEPS_PER_BATCH: u64 = 200;
 
 /// A check in progress.
 pub struct DesignCheck {
-    config: RunConfig,
+    scenario: Scenario,
     seeds: Vec<u64>,
     results: Vec<SeedResult>,
     /// The run of the first seed that has no result.
@@ -22,8 +22,8 @@ pub struct DesignCheck {
 
 impl DesignCheck {
     /// Prepares to run `config` with each of `seeds`.
-    pub fn new(config: RunConfig, seeds: Vec<u64>) -> Self {
-        Self { config, seeds, results: Vec::new(), run: None }
+    pub fn new(scenario: Scenario, seeds: Vec<u64>) -> Self {
+        Self { scenario, seeds, results: Vec::new(), run: None }
     }
 
     /// Runs one slice, and returns whether a seed has ended. `stopwatch` gives milliseconds.
@@ -33,8 +33,8 @@ impl DesignCheck {
     pub fn advance(&mut self, stopwatch: fn() -> f64) -> Result<bool, Problem> {
         let Some(&seed) = self.seeds.get(self.results.len()) else { return Ok(false) };
         let deadline = stopwatch() + SLICE_MS;
-        self.config.scenario.seed = seed;
-        let mut run = self.run.take().map_or_else(|| SeedRun::new(&self.config), Ok)?;
+        self.scenario.seed = seed;
+        let mut run = self.run.take().map_or_else(|| SeedRun::new(&self.scenario), Ok)?;
         while stopwatch() < deadline {
             if let Some(result) = run.advance(STEPS_PER_BATCH)? {
                 self.results.push(result);

@@ -66,7 +66,7 @@ use hand_over::HandOver;
 use history::History;
 use mode_stack::ModeStack;
 use std::rc::Rc;
-use switchyard_api::scenario::RunConfig;
+use switchyard_api::scenario::Scenario;
 use switchyard_view::frame::Frame;
 use switchyard_view::player::Player;
 
@@ -119,7 +119,7 @@ pub struct Common {
     /// The worker of the race's sweep in progress, if any.
     sweep_worker: Option<WorkerId>,
     /// The scenario on whose missed goals a worker experiments, until the result arrives.
-    experiments: Option<(Rc<RunConfig>, WorkerId)>,
+    experiments: Option<(Rc<Scenario>, WorkerId)>,
     /// The number of workers that have been named so far.
     worker_count: u32,
 }

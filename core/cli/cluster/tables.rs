@@ -1,6 +1,6 @@
 //! Formats the answers of `switchyard cluster` as sentences and tables.
 
-use switchyard::cluster::{
+use switchyard_api::cluster::{
     CapacityReport, Explanation, Move, NamedCount, Overview, Repack, Sentence, SetbackKind, WhatIf,
     format_amount, format_duration, format_name_list,
 };

@@ -5,12 +5,11 @@ use super::submissions::{ensure_no_other_link, find_run_link};
 use super::{Attempt, GradedWork, Grader, TestResult};
 use crate::verify::{check_accepts_links, rejection_error};
 use anyhow::{Result, anyhow, bail, ensure};
-use switchyard::class::{Ownership, extract_codes};
-use switchyard::exercise::{self, Assignment, CodeError, beat, puzzle};
-use switchyard::hint;
-use switchyard::link::RunLink;
-use switchyard::scenario::RunConfig;
-use switchyard::session::BranchTree;
+use switchyard_api::class::{Ownership, extract_codes};
+use switchyard_api::exercise::{self, Assignment, CodeError, beat, puzzle};
+use switchyard_api::hint;
+use switchyard_api::link::RunLink;
+use switchyard_api::session::BranchTree;
 
 const TEST_NAME: &str = "The exercise is solved";
 /// The reason for not scoring a code without an id, where only the other codes suggest that it needs
@@ -37,37 +36,29 @@ impl<'a> CodeGrader<'a> {
         Ok(Self { assignment, page_url })
     }
 
-    fn grade_run(&self, run_link: &RunLink) -> Result<TestResult> {
-        let RunLink { link, additions, .. } = run_link;
-        let config = RunConfig::new(link.scenario.clone(), additions.clone());
-
+    fn grade_run(&self, link: &RunLink) -> Result<TestResult> {
         // A run of an earlier version of the exercise is accepted too.
         let earlier_version = || {
-            // The `additions` are the scenario keys added after the first release.
             // `exercise_in` returns the rules if the scenario is the exercise's own.
-            Assignment::from_config(&config)?
+            Assignment::from_scenario(&link.scenario)?
                 .exercise_in(&link.scenario)
                 .filter(|earlier| earlier.key == self.assignment.exercise().key)
         };
-        let current_version = if additions == self.assignment.additions() {
-            self.assignment.exercise_in(&link.scenario)
-        } else {
-            None
-        };
+        let current_version = self.assignment.exercise_in(&link.scenario);
         let exercise = current_version
             .or_else(earlier_version)
             .ok_or_else(|| anyhow!("the link's scenario is not that of the exercise"))?;
 
         if exercise
-            .grade_with(additions, link.inputs())
+            .grade(link.inputs())
             .map_err(|violation| anyhow!("{violation}"))?
             .is_solved(&exercise)
         {
             return Ok(solved_result());
         }
 
-        let mut replay_link = RunLink::from_config(config);
-        replay_link.link.tree = BranchTree::single_branch(link.inputs().to_vec());
+        let mut replay_link = RunLink::from_scenario(link.scenario.clone());
+        replay_link.tree = BranchTree::single_branch(link.inputs().to_vec());
         let url = format!("{}#{}", self.page_url, replay_link.encode());
         Ok(TestResult {
             run_link: Some(url),

@@ -4,7 +4,7 @@ use super::student_program::{self, ProgramRules};
 use super::{Attempt, GradedWork, Grader, TestResult};
 use crate::test;
 use anyhow::{Result, ensure};
-use switchyard::lab::workbench::Challenge;
+use switchyard_laboratory::workbench::Challenge;
 use switchyard_office::{File, names_student};
 
 pub struct ProgramGrader<'a> {

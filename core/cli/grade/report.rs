@@ -5,10 +5,10 @@ use super::Grader;
 use crate::output;
 use anyhow::Result;
 use serde_json::json;
-use switchyard::class::{CanvasGradebook, MoodleWorksheet, Student, identical_groups};
-use switchyard::export::text_cell;
-use switchyard::markup::Lang;
+use switchyard_api::class::{CanvasGradebook, MoodleWorksheet, Student, identical_groups};
+use switchyard_api::export::text_cell;
 use switchyard_api::internal::{Column, TextTable};
+use switchyard_api::markup::Lang;
 
 /// The advice for links that lack the address of a site.
 const REPLAY_HINT: &str = "To replay a run, use switchyard run 'LINK'. For links that open in a browser, grade with --site URL.";

@@ -9,10 +9,10 @@ use super::script_text::{
 use super::submissions::{ensure_no_other_link, find_run_link, is_table_cell};
 use super::{Attempt, GradedWork, Grader, NO_ANSWER, TestResult};
 use anyhow::{Context as _, Result, bail, ensure};
-use switchyard::class::CellDamage;
-use switchyard::exercise::{self, CodeExerciseRules, Judge, Test, TestVerdict};
-use switchyard::link::RunLink;
-use switchyard::script::{self, Script};
+use switchyard_api::class::CellDamage;
+use switchyard_api::exercise::{self, CodeExerciseRules, Judge, Test, TestVerdict};
+use switchyard_api::link::RunLink;
+use switchyard_api::script::{self, Script};
 use switchyard_office::File;
 
 /// The advice for a script that an export may have changed. Moodle also removes whatever resembles
@@ -58,7 +58,7 @@ impl<'a> ScriptGrader<'a> {
     /// if there is no script that compiles.
     fn script(&self, text: &str, link: Option<RunLink>) -> Result<Script> {
         let role = self.rules.role();
-        let script_from_link = |RunLink { link, .. }| {
+        let script_from_link = |link: RunLink| {
             let script = link.scenario.policies.script(role).cloned();
             script.with_context(|| format!("the link's run has no {} script", role.key()))
         };
@@ -194,7 +194,7 @@ impl<'a> ScriptGrader<'a> {
             format!(
                 "{}#{}",
                 self.page_url,
-                RunLink::from_config(self.rules.config(script, verdict.seed)).encode()
+                RunLink::from_scenario(self.rules.scenario(script, verdict.seed)).encode()
             )
         };
         TestResult {

@@ -6,11 +6,11 @@ use super::{GradedWork, Grader};
 use crate::input;
 use anyhow::{Context as _, Error, Result, ensure};
 use std::path::Path;
-use switchyard::class::{
+use switchyard_api::class::{
     self, CellDamage, IdentitySource, NoteKind, Notes, Roster, RosterRow, Student, Unread,
 };
-use switchyard::link::{self, RunLink};
-use switchyard::{exercise, hint};
+use switchyard_api::link::{self, RunLink};
+use switchyard_api::{exercise, hint};
 use switchyard_office::{Author, File, StudentFiles, group_by_student, names_student};
 
 /// The extensions of files that may be the export of a quiz or a form.

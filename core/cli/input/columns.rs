@@ -6,11 +6,11 @@ use crate::output;
 use anyhow::{Context as _, Error, Result, anyhow, ensure};
 use clap::Args;
 use std::path::Path;
-use switchyard::import::table::{ColumnMap, TableError};
-use switchyard::import::{self, Format, ImportedConfig, MachineSize};
-use switchyard::jobs::question::Question;
-use switchyard::jobs::table::{PastedTable, read_grid};
-use switchyard::race::Setting;
+use switchyard_api::import::table::{ColumnMap, TableError};
+use switchyard_api::import::{self, Format, Imported, MachineSize};
+use switchyard_api::jobs::question::Question;
+use switchyard_api::jobs::table::{PastedTable, read_grid};
+use switchyard_api::race::Setting;
 use switchyard_office::TableContent;
 
 #[derive(Args)]
@@ -82,7 +82,7 @@ impl Columns {
     }
 
     /// Converts `file` into a scenario. The file must be a table if any `--column` was passed.
-    pub fn import(&self, format: Option<Format>, file: &str) -> Result<ImportedConfig> {
+    pub fn import(&self, format: Option<Format>, file: &str) -> Result<Imported> {
         if let Some(format) = format
             && self.is_empty()
         {
@@ -96,11 +96,11 @@ impl Columns {
         format: Option<Format>,
         file: &str,
         size: MachineSize,
-    ) -> Result<ImportedConfig> {
+    ) -> Result<Imported> {
         let not_a_table_message = || {
             format!(
                 "--column applies to a table, but {} is not a table",
-                switchyard::hint::truncate_for_message(&display_name(file))
+                switchyard_api::hint::truncate_for_message(&display_name(file))
             )
         };
         ensure!(

@@ -5,7 +5,7 @@ use crate::output::guard::{self, FileRole};
 use anyhow::{Context as _, Result, ensure};
 use std::io::Read;
 use std::path::{MAIN_SEPARATOR, Path};
-use switchyard::import::UnsupportedFormat;
+use switchyard_api::import::UnsupportedFormat;
 use switchyard_office::{ARCHIVE_BYTES_MAX, File, TEXT_MAX, UnpackBudget, is_archive, unpack};
 use walkdir::WalkDir;
 

@@ -6,9 +6,9 @@ use anyhow::{Context as _, Result, bail, ensure};
 use std::collections::BTreeSet;
 use std::path::Path;
 use std::{fs, io};
-use switchyard::cluster::is_manifest_name;
-use switchyard::import::{self, Format, ImportedConfig};
-use switchyard::scenario::{RunConfig, TEXT_LIMIT};
+use switchyard_api::cluster::is_manifest_name;
+use switchyard_api::import::{self, Format, Imported};
+use switchyard_api::scenario::{Scenario, TEXT_LIMIT};
 
 /// The maximum depth of the folder search, because symbolic links may form cycles.
 const DEPTH_MAX: usize = 6;
@@ -70,7 +70,7 @@ struct File {
 }
 
 /// Combines the files and folders in `sources` into one imported scenario.
-pub(super) fn import(sources: &[String]) -> Result<ImportedConfig> {
+pub(super) fn import(sources: &[String]) -> Result<Imported> {
     let files = read(sources)?;
     let Some((first, format)) = files.iter().find_map(|file| Some((file, file.format?))) else {
         bail!("there are no Kubernetes manifests or Compose files in {}", sources.join(", "));
@@ -116,7 +116,7 @@ pub(super) fn import(sources: &[String]) -> Result<ImportedConfig> {
         read_relative(&first.path, path)
     })?;
     imported.ignored.extend(skipped_file_warnings);
-    Ok(ImportedConfig::new(format, imported))
+    Ok(imported)
 }
 
 /// Reads each file in `sources` once, in order of first occurrence. Skips files with only blank
@@ -147,8 +147,9 @@ fn read(sources: &[String]) -> Result<Vec<File>> {
                 TEXT_LIMIT / 1_000_000
             );
 
-            let is_recognised =
-                |format: &Format| *format != Format::Scenario || RunConfig::is_readable(&text);
+            let is_recognised = |format: &Format| {
+                *format != Format::Scenario || Scenario::parse_unchecked(&text).is_ok()
+            };
             let format = import::format_of(&path, &text).filter(is_recognised);
             if text
                 .lines()

@@ -6,18 +6,18 @@
 use super::LoadedScenario;
 use anyhow::{Error, Result, bail, ensure};
 use std::fmt::Write as _;
-use switchyard::clock::Duration;
-use switchyard::import::table::ColumnMap;
-use switchyard::import::{self, Format, ImportedConfig};
-use switchyard::jobs::question::{Question, RuleKind, StatedRules};
-use switchyard::jobs::table::{Grid, Meaning, read_grid, unit_seconds};
-use switchyard::jobs::{Discipline, FeedbackLevel, JobSet, SchedulingMethod};
-use switchyard::markup::Lang;
-use switchyard::policy::Value;
-use switchyard::queue::QueuePolicy;
-use switchyard::race::Setting;
-use switchyard::scenario::RunConfig;
+use switchyard_api::clock::Duration;
+use switchyard_api::import::table::ColumnMap;
 use switchyard_api::import::table::heading_column;
+use switchyard_api::import::{self, Format, Imported};
+use switchyard_api::jobs::question::{Question, RuleKind, StatedRules};
+use switchyard_api::jobs::table::{Grid, Meaning, read_grid, unit_seconds};
+use switchyard_api::jobs::{Discipline, FeedbackLevel, JobSet, SchedulingMethod};
+use switchyard_api::markup::Lang;
+use switchyard_api::policy::Value;
+use switchyard_api::queue::QueuePolicy;
+use switchyard_api::race::Setting;
+use switchyard_api::scenario::Scenario;
 use switchyard_api::scenario::override_pairs;
 
 /// The maximum size of a question, in bytes. A longer file is a table or a log.
@@ -30,7 +30,7 @@ type Sets = Vec<(String, String)>;
 /// A question, and the scenario of its jobs without its rules.
 pub struct LoadedQuestion {
     question: Question,
-    imported: ImportedConfig,
+    imported: Imported,
 }
 
 impl LoadedQuestion {
@@ -55,8 +55,8 @@ impl LoadedQuestion {
         }
 
         let is_certain = grid.has_headings() && !question.table.has_doubts;
-        let has_names = |imported: &ImportedConfig| {
-            let mut tasks = imported.config.scenario.workload.iter().flat_map(|it| &it.tasks);
+        let has_names = |imported: &Imported| {
+            let mut tasks = imported.scenario.workload.iter().flat_map(|it| &it.tasks);
             tasks.any(|task| task.name.is_some())
         };
         // With one cell in each line, the importer would take every number for a job.
@@ -82,21 +82,21 @@ impl LoadedQuestion {
     ) -> Result<LoadedScenario> {
         self.check_resolution()?;
         let jobs = self.scaled_jobs();
-        let mut base = self.imported.config.clone();
+        let mut base = self.imported.scenario.clone();
         if let Some(method) = self.question.methods.first() {
-            base.scenario.policies.queue = self.queue_policy(&jobs, *method);
+            base.policies.queue = self.queue_policy(&jobs, *method);
         }
         let base = base.into_overridden(&override_pairs(&machine_sets(&jobs)))?;
 
         let user_sets: Sets = overrides.iter().map(|(a, b)| ((*a).into(), (*b).into())).collect();
-        let config = apply(&base, &user_sets)?;
-        let config = apply(&config, &self.missing_sets(&jobs, &config, &user_sets))?;
+        let scenario = apply(&base, &user_sets)?;
+        let scenario = apply(&scenario, &self.missing_sets(&jobs, &scenario, &user_sets))?;
         if settings.is_empty() {
-            self.check_open_rules(&config, &user_sets)?;
+            self.check_open_rules(&scenario, &user_sets)?;
         }
         for setting in settings.iter_mut() {
             // The command reports a setting that is invalid, with its name.
-            let Ok(lane) = apply(&config, &setting.sets) else { continue };
+            let Ok(lane) = apply(&scenario, &setting.sets) else { continue };
             let all_sets = [user_sets.clone(), setting.sets.clone()].concat();
             self.check_open_rules(&lane, &all_sets)?;
             if setting.sets.iter().any(|(path, _)| path == QUEUE) {
@@ -105,7 +105,7 @@ impl LoadedQuestion {
         }
 
         let chooses_policy = user_sets.iter().any(|(path, _)| path == QUEUE);
-        let mut loaded = LoadedScenario::new(config);
+        let mut loaded = LoadedScenario::new(scenario);
         loaded.notes.clone_from(&self.imported.ignored);
         loaded.notes.extend(self.describe(&user_sets, chooses_policy || !settings.is_empty()));
         if !chooses_policy && self.question.methods.len() > 1 {
@@ -174,9 +174,9 @@ impl LoadedQuestion {
     }
 
     /// Returns the stated rules that the queue policy of `config` takes, unless `sets` give them.
-    fn missing_sets(&self, jobs: &JobSet, config: &RunConfig, sets: &Sets) -> Sets {
+    fn missing_sets(&self, jobs: &JobSet, scenario: &Scenario, sets: &Sets) -> Sets {
         let rules = &self.question.rules;
-        let policy = config.scenario.policies.queue.key();
+        let policy = scenario.policies.queue.key();
         let stated = match policy {
             "round_robin" => vec![
                 ("quantum", rules.quanta.first().map(|_| jobs.settings.rules.quantum.to_string())),
@@ -198,9 +198,9 @@ impl LoadedQuestion {
     }
 
     /// Returns an error that names the flag for the first rule that `sets` leave open.
-    fn check_open_rules(&self, config: &RunConfig, sets: &Sets) -> Result<()> {
+    fn check_open_rules(&self, scenario: &Scenario, sets: &Sets) -> Result<()> {
         let chooses_policy = sets.iter().any(|(path, _)| path == QUEUE);
-        let policy = config.scenario.policies.queue.key();
+        let policy = scenario.policies.queue.key();
         for rule in &self.question.open_rules {
             let (is_needed, key, flag) = match rule.kind {
                 RuleKind::Policy => (!chooses_policy, QUEUE, "--set queue=POLICY"),
@@ -340,8 +340,8 @@ fn machine_sets(jobs: &JobSet) -> Sets {
     sets
 }
 
-fn apply(config: &RunConfig, sets: &Sets) -> Result<RunConfig> {
-    super::with_overrides(config.clone(), &override_pairs(sets))
+fn apply(scenario: &Scenario, sets: &Sets) -> Result<Scenario> {
+    super::with_overrides(scenario.clone(), &override_pairs(sets))
 }
 
 /// Returns whether one of `sets` has `key` in its path or in its value.

@@ -7,7 +7,7 @@
 
 use crate::memory::{self, ByteSize};
 use std::io;
-use switchyard::import::InputStream;
+use switchyard_api::import::InputStream;
 
 /// The bytes of the memory limit budgeted for each line of a log and each task of a scenario.
 const TASK_BYTES: u64 = 500;

@@ -5,7 +5,7 @@ use crate::output;
 use crate::output::guard::{self, FileRole};
 use std::io::{self, BufRead, IsTerminal as _, Read as _};
 use std::sync::OnceLock;
-use switchyard::scenario::TEXT_LIMIT;
+use switchyard_api::scenario::TEXT_LIMIT;
 
 const END_OF_INPUT_KEYS: &str = if cfg!(windows) { "Ctrl-Z and Enter" } else { "Ctrl-D" };
 

@@ -4,10 +4,8 @@ use super::{columns, display_name, open_unchecked, read_all, size_limits};
 use crate::{memory, output};
 use anyhow::{Context as _, Result};
 use std::io::Cursor;
-use switchyard::import::table::{ColumnMap, sheet_note};
-use switchyard::import::{
-    self, Format, ImportedConfig, InputStream, MachineSize, UnsupportedFormat,
-};
+use switchyard_api::import::table::{ColumnMap, sheet_note};
+use switchyard_api::import::{self, Format, Imported, InputStream, MachineSize, UnsupportedFormat};
 use switchyard_office::{TableContent, is_zip, read_table};
 
 /// An open file, or the chosen sheet of a workbook.
@@ -74,7 +72,7 @@ impl<'a> TableFile<'a> {
         format: Format,
         column_map: &ColumnMap,
         size: MachineSize,
-    ) -> Result<ImportedConfig> {
+    ) -> Result<Imported> {
         let Self { file, incoming, note, .. } = self;
         let incoming = size_limits::load_log(incoming).with_context(|| display_name(file))?;
         let contents = import::open_log_with_columns(format, file, incoming, column_map, size);
@@ -85,10 +83,10 @@ impl<'a> TableFile<'a> {
         }
         let mut contents =
             contents.map_err(columns::with_column_advice).with_context(|| display_name(file))?;
-        memory::raise_limit_for_tasks(&contents.config.scenario);
+        memory::raise_limit_for_tasks(&contents.scenario);
 
         if let Some(note) = note {
-            contents.config.scenario.notes.insert(0, note.clone());
+            contents.scenario.notes.insert(0, note.clone());
             // `ignored` tells the user which parts of the file the import left out.
             contents.ignored.insert(0, note);
         }

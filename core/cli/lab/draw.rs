@@ -14,10 +14,10 @@ use std::cell::LazyCell;
 use std::num::NonZero;
 use std::path::{Path, PathBuf};
 use std::process::ExitCode;
-use switchyard::lab::LabInput;
-use switchyard::scenario::TEXT_LIMIT;
+use switchyard_api::scenario::TEXT_LIMIT;
 use switchyard_diagram::{JudgedRecording, Language, Options, RecordedRun, Theme, View};
 use switchyard_history::{Consistency, ConsistencyCheck, Criterion, Verdict, judge};
+use switchyard_laboratory::LabInput;
 
 const INPUT_HELP: &str = "A history, a trace or an experiment: a file, `-` for standard input, a link, or a name from \
     `switchyard list experiment`";

@@ -10,8 +10,8 @@ use clap::Args;
 use std::num::NonZero;
 use std::path::PathBuf;
 use std::process::ExitCode;
-use switchyard::lab::{Exploration, Progress, PropertyOutcome, SearchLimits};
 use switchyard_api::internal::{Column, TextTable};
+use switchyard_laboratory::{Exploration, Progress, PropertyOutcome, SearchLimits};
 
 const INPUT_HELP: &str = "An experiment with a `model` or a `schedule`: a file, `-` for standard input, a link, or a name from \
     `switchyard list experiment`";

@@ -6,7 +6,7 @@ use anyhow::{Error, Result};
 use clap::Args;
 use std::path::PathBuf;
 use std::process::ExitCode;
-use switchyard::clock::Time;
+use switchyard_api::clock::Time;
 use switchyard_api::internal::{Column, TextTable};
 use switchyard_diagram::{FailureEstimate, Options, Theme, TimeScale, draw_failure_probability};
 

@@ -11,8 +11,8 @@ use std::num::NonZero;
 use std::path::PathBuf;
 use std::process::ExitCode;
 use std::sync::atomic::{AtomicU64, Ordering::Relaxed};
-use switchyard::clock::Duration;
-use switchyard::lab::{Counterexample, LabInput};
+use switchyard_api::clock::Duration;
+use switchyard_laboratory::{Counterexample, LabInput};
 
 /// The number of seeds that a thread claims at a time.
 const SEEDS_PER_BATCH: u64 = 16;

@@ -5,10 +5,10 @@
 
 use super::histogram::{Histogram, Latencies};
 use std::collections::BTreeSet;
-use switchyard::failure::Failure;
-use switchyard::view::{Health, LayerView, ResourceUsage, Stat, TaskSummary, View, WorkerView};
-use switchyard::world::World;
+use switchyard_api::failure::Failure;
 use switchyard_api::scenario::model::Model;
+use switchyard_api::view::{Health, LayerView, ResourceUsage, Stat, TaskSummary, View, WorkerView};
+use switchyard_api::world::World;
 
 /// A group of metrics with one name. Each sample is a suffix to that name (labels, `_bucket`,
 /// `_sum` or `_count`) and a value.
@@ -300,14 +300,14 @@ pub fn scrape_text(info_labels: &str, reading: &Reading) -> String {
 pub fn info_labels(model: &Model, source: &str) -> String {
     let queues = model.sources().map(|source| source.queue().value.key());
     let balancers = model.sources().map(|source| source.balance().value.key());
-    let source = switchyard::hint::truncate_for_message(source);
+    let source = switchyard_api::hint::truncate_for_message(source);
     labels(&[
         ("version", env!("CARGO_PKG_VERSION")),
-        ("scenario", if model.title().is_empty() { &source } else { model.title() }),
-        ("seed", &model.seed().to_string()),
+        ("scenario", if model.title.is_empty() { &source } else { &model.title }),
+        ("seed", &model.seed.to_string()),
         ("queue", &join_distinct(model.queue().value.key(), queues)),
         ("balance", &join_distinct(model.balance().value.key(), balancers)),
-        ("place", model.place().key()),
+        ("place", model.policies.place.key()),
     ])
 }
 

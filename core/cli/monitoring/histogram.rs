@@ -4,9 +4,9 @@
 //! `histogram_quantile` can read any window of them.
 
 use std::collections::BTreeMap;
-use switchyard::clock::Duration;
-use switchyard::ids::ClassId;
-use switchyard::trace::{Event, EventKind, ResilienceEvent, Site};
+use switchyard_api::clock::Duration;
+use switchyard_api::ids::ClassId;
+use switchyard_api::trace::{Event, EventKind, ResilienceEvent, Site};
 
 /// The inclusive upper bounds of the buckets in microseconds. They are densest from 1 ms to 100 s,
 /// where most requests lie, and reach the hours that a batch job may take.

@@ -5,7 +5,7 @@ use super::families::{METRIC_FAMILIES, RUN_INFO_FAMILY, Reading};
 use super::histogram::SERIES_PER_HISTOGRAM;
 use std::collections::BTreeMap;
 use std::io::{self, Write};
-use switchyard::clock::{Duration, Time};
+use switchyard_api::clock::{Duration, Time};
 
 /// The number of sample times at which every second sample is dropped.
 const SAMPLES_MAX: usize = 11_000;

@@ -12,7 +12,7 @@ use std::net::{SocketAddr, TcpListener, TcpStream};
 use std::sync::{Arc, Mutex, PoisonError};
 use std::thread;
 use std::time::Duration;
-use switchyard::clock::Time;
+use switchyard_api::clock::Time;
 
 /// The real time between two samples, in microseconds.
 const SAMPLE_INTERVAL_MICROS: f64 = 50_000.0;

@@ -14,15 +14,15 @@ use serde_json::json;
 use span::{CLIENT, CONSUMER, INTERNAL, PRODUCER, SERVER, Span, attributes};
 use std::collections::{BTreeMap, BTreeSet};
 use std::io::{self, Write};
-use switchyard::clock::Time;
-use switchyard::export::lives::{Attempt, LifecycleTracker, TaskLifecycle};
-use switchyard::failure::Failure;
-use switchyard::ids::{ClassId, RequestId, Seq, TaskId};
-use switchyard::trace::{
+use switchyard_api::clock::Time;
+use switchyard_api::export::lives::{Attempt, LifecycleTracker, TaskLifecycle};
+use switchyard_api::failure::Failure;
+use switchyard_api::ids::{ClassId, RequestId, Seq, TaskId};
+use switchyard_api::scenario::model::Model;
+use switchyard_api::trace::{
     DecisionCandidate, Event, EventKind, Fingerprint, ResilienceEvent, Sink, Site,
 };
-use switchyard::world::{BegunCall, World};
-use switchyard_api::scenario::model::Model;
+use switchyard_api::world::{BegunCall, World};
 use visits::{Visit, VisitTracker};
 
 /// The service of the clients, and of all tasks in a system without calls.
@@ -151,8 +151,8 @@ impl OtlpTraces {
         let run_attributes = [
             ("service.namespace", DEFAULT_SERVICE.into()),
             ("service.version", env!("CARGO_PKG_VERSION").into()),
-            ("switchyard.scenario", model.title().into()),
-            ("switchyard.seed", model.seed().to_string().into()),
+            ("switchyard.scenario", model.title.as_str().into()),
+            ("switchyard.seed", model.seed.to_string().into()),
             ("switchyard.policies", serde_json::to_string(&model.policy_record())?.into()),
             ("switchyard.fingerprint", fingerprint.to_string().into()),
         ];

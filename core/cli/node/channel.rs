@@ -15,8 +15,8 @@ use super::repeats::{Subject, Unanswered};
 use super::store::{Operation, Outcome};
 use serde::{Deserialize, Serialize};
 use std::collections::VecDeque;
-use switchyard::clock::{Duration, Time};
-use switchyard::consensus::{RequestId, Term};
+use switchyard_api::clock::{Duration, Time};
+use switchyard_api::consensus::{RequestId, Term};
 
 /// The size of a part. A larger message needs a transfer.
 const PART_BYTES: usize = 8_000;

@@ -14,7 +14,7 @@ use serde::{Deserialize, Serialize};
 use std::fs::{self, File, TryLockError};
 use std::io::{self, Write as _};
 use std::path::{Path, PathBuf};
-use switchyard::consensus::Protocol as _;
+use switchyard_api::consensus::Protocol as _;
 
 const VERSION: u32 = 1;
 /// The number of appended bytes after which the log is rewritten even without a snapshot, because

@@ -15,7 +15,7 @@ use std::io::{self, BufRead as _, IsTerminal as _, Read as _};
 use std::sync::mpsc::{self, RecvTimeoutError};
 use std::time::Duration;
 use std::{env, iter, thread};
-use switchyard::clock::Time;
+use switchyard_api::clock::Time;
 
 /// The maximum length of an input line. A longer line is skipped with a warning.
 const LINE_BYTES_MAX: usize = 16_000_000;

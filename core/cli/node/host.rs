@@ -20,13 +20,13 @@ use super::{Message, Replica, Write};
 use crate::output;
 use anyhow::{Context as _, Result, ensure};
 use serde_json::{Value, json};
-use switchyard::clock::{Duration, Time};
-use switchyard::consensus::{
+use switchyard_api::clock::{Duration, Time};
+use switchyard_api::consensus::{
     Effect, Entry, Membership, Outbox, Proposal, Protocol as _, ProtocolParams as _, ReplicaSet,
     Request, RequestId, Response, Role, Stamp, StartupConfig, TimerPurpose,
 };
-use switchyard::ids::ReplicaId;
-use switchyard::rng::Rng;
+use switchyard_api::ids::ReplicaId;
+use switchyard_api::rng::Rng;
 
 /// The number of uncommitted entries at which a leader refuses requests, which bounds its log
 /// during a partition.

@@ -12,7 +12,7 @@
 
 use serde::{Deserialize, Serialize};
 use std::collections::{BTreeMap, VecDeque};
-use switchyard::clock::{Duration, Time};
+use switchyard_api::clock::{Duration, Time};
 
 /// The number of unacknowledged bytes at which a link takes no further payload.
 const WINDOW_BYTES: usize = 64_000;
@@ -260,7 +260,7 @@ impl<T: Clone> Link<T> {
 #[cfg(test)]
 mod tests {
     use super::*;
-    use switchyard::rng::Rng;
+    use switchyard_api::rng::Rng;
 
     const TIMEOUT: Duration = Duration::from_millis(400);
     const PAYLOADS: u64 = 1_000;

@@ -6,8 +6,8 @@ use clap::Args;
 use clap::builder::PossibleValuesParser;
 use serde_json::{Value, json};
 use std::path::PathBuf;
-use switchyard::consensus::{AnyParams, Consensus, ControlPolicy, ProtocolParams as _};
-use switchyard::policy::Family as _;
+use switchyard_api::consensus::{AnyParams, Consensus, ControlPolicy, ProtocolParams as _};
+use switchyard_api::policy::Family as _;
 
 /// The parameters that configure the simulated host rather than the protocol, and so cannot be set
 /// on a real node.

@@ -4,7 +4,7 @@
 //! Raft sends a heartbeat for every read. They all tolerate the loss of such a copy.
 
 use super::Message;
-use switchyard::consensus::{Entries, Index, MessageName, Term, raft, vr};
+use switchyard_api::consensus::{Entries, Index, MessageName, Term, raft, vr};
 
 /// The properties of a message by which a later one is recognized as its repetition. The two need
 /// not be equal, because a log may have grown between them.

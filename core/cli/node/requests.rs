@@ -5,9 +5,9 @@ use super::wire::ReturnAddress;
 use anyhow::{Context as _, Result};
 use std::collections::BTreeMap;
 use std::ops::Range;
-use switchyard::clock::{Duration, Time};
-use switchyard::consensus::RequestId;
-use switchyard::ids::ReplicaId;
+use switchyard_api::clock::{Duration, Time};
+use switchyard_api::consensus::RequestId;
+use switchyard_api::ids::ReplicaId;
 
 /// The maximum number of waiting requests. Further ones are refused.
 const PENDING_MAX: usize = 1_024;

@@ -9,9 +9,9 @@ use super::wire::{Envelope, Members, ReturnAddress};
 use crate::output;
 use anyhow::{Error, Result, ensure};
 use serde_json::{Value, json};
-use switchyard::clock::Time;
-use switchyard::hint::truncate_chars;
-use switchyard::policy;
+use switchyard_api::clock::Time;
+use switchyard_api::hint::truncate_chars;
+use switchyard_api::policy;
 
 /// The length to which an error message about invalid input is truncated.
 const ERROR_CHARS_MAX: usize = 300;

@@ -6,8 +6,8 @@
 
 use serde::{Deserialize, Serialize};
 use std::collections::BTreeMap;
-use switchyard::consensus::RequestId;
-use switchyard::ids::ReplicaId;
+use switchyard_api::consensus::RequestId;
+use switchyard_api::ids::ReplicaId;
 
 /// The limit on all keys and values together. The limit decides which logged writes take effect, so
 /// changing it changes the meaning of existing logs.

@@ -1,9 +1,9 @@
 //! The pending timers of a consensus replica.
 
 use std::collections::BTreeMap;
-use switchyard::clock::{Duration, Time};
-use switchyard::consensus::{AnyTimer, ProtocolTimer as _, TimerPurpose, raft, zab};
-use switchyard::rng::Rng;
+use switchyard_api::clock::{Duration, Time};
+use switchyard_api::consensus::{AnyTimer, ProtocolTimer as _, TimerPurpose, raft, zab};
+use switchyard_api::rng::Rng;
 
 pub struct Timers {
     pending: BTreeMap<AnyTimer, Pending>,

@@ -5,9 +5,9 @@ use super::store::{ErrorCode, Operation, Outcome};
 use anyhow::{Context as _, Result, ensure};
 use serde::{Deserialize, Serialize};
 use serde_json::{Value, json};
-use switchyard::consensus::CONTROL_NODES_MAX;
-use switchyard::hint::truncate_for_message;
-use switchyard::ids::ReplicaId;
+use switchyard_api::consensus::CONTROL_NODES_MAX;
+use switchyard_api::hint::truncate_for_message;
+use switchyard_api::ids::ReplicaId;
 
 /// The maximum length of a key or a value, as JSON.
 const ITEM_BYTES_MAX: usize = 1_000;

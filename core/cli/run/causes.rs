@@ -5,14 +5,14 @@
 
 use crate::output;
 use serde::Serialize;
-use switchyard::clock::Time;
-use switchyard::expect::ExpectationResult;
-use switchyard::scenario::{RunConfig, Scenario};
-use switchyard::world::World;
+use switchyard_api::clock::Time;
 use switchyard_api::diagnosis::{
     Budget, Goal, SharedCause, confirm_causes, distinct_causes, explain_growing_backlog,
 };
+use switchyard_api::expect::ExpectationResult;
+use switchyard_api::scenario::Scenario;
 use switchyard_api::view::LayerView;
+use switchyard_api::world::World;
 
 /// One cause of missed goals.
 #[derive(Serialize)]
@@ -51,16 +51,20 @@ pub fn has_goals(scenario: &Scenario) -> bool {
 
 /// Returns the causes of the missed goals among `checked`, each once. If no goal is missed, warns
 /// of a growing backlog. `layers` are those at the end of the run of `config`.
-pub fn find(config: &RunConfig, checked: &[ExpectationResult], layers: &[LayerView]) -> Vec<Cause> {
+pub fn find(
+    scenario: &Scenario,
+    checked: &[ExpectationResult],
+    layers: &[LayerView],
+) -> Vec<Cause> {
     let mut unmet = checked.iter().filter(|result| !result.is_met());
     if unmet.any(|result| Goal::new(&result.name, result.bounds).is_some()) {
-        let verdicts = confirm_causes(config, Budget::default());
+        let verdicts = confirm_causes(scenario, Budget::default());
         return distinct_causes(&verdicts).into_iter().map(Cause::new).collect();
     }
 
     if !checked.is_empty()
         && layers.iter().any(may_have_growing_backlog)
-        && let Some(warning) = backlog_warning(config)
+        && let Some(warning) = backlog_warning(scenario)
     {
         output::print_note(warning);
     }
@@ -95,8 +99,8 @@ fn may_have_growing_backlog(layer: &LayerView) -> bool {
     ends_near_peak || unanswered > layer.requests.isqrt()
 }
 
-fn backlog_warning(config: &RunConfig) -> Option<String> {
-    let mut world = World::from_config(config).ok()?;
+fn backlog_warning(scenario: &Scenario) -> Option<String> {
+    let mut world = World::new(scenario).ok()?;
     world.record_system();
     world.run(Time::NEVER, &mut ());
     let diagnosis = explain_growing_backlog(&world.system_history()?)?;

@@ -8,11 +8,11 @@ use crate::{backlog, output, progress};
 use anyhow::Result;
 use indicatif::ProgressBar;
 use std::io;
-use switchyard::clock::Time;
-use switchyard::export::tasks::Table;
-use switchyard::predicate::{EventCategories, Predicate};
-use switchyard::trace::{DecisionCandidate, Event, Fingerprint, Sink};
-use switchyard::world::World;
+use switchyard_api::clock::Time;
+use switchyard_api::export::tasks::Table;
+use switchyard_api::predicate::{EventCategories, Predicate};
+use switchyard_api::trace::{DecisionCandidate, Event, Fingerprint, Sink};
+use switchyard_api::world::World;
 
 /// The number of steps between progress updates. It must be less than the number of steps for which
 /// the world retains task names.

@@ -2,9 +2,9 @@
 //! that says how to get them.
 
 use super::causes::Cause;
-use switchyard::export::Report;
-use switchyard::export::tasks::Table;
+use switchyard_api::export::Report;
 use switchyard_api::export::answer::{Answer, wrap_line};
+use switchyard_api::export::tasks::Table;
 
 /// The answer of a run as text.
 pub struct AnswerText {

@@ -8,7 +8,8 @@ use super::files;
 use super::store::{self, TestResultStore};
 use anyhow::{Result, bail};
 use std::path::{Path, PathBuf};
-use switchyard::{builtin, hint, lab, link};
+use switchyard_api::{builtin, hint, link};
+use switchyard_laboratory::{self as lab};
 use switchyard_serve::Reply;
 
 pub enum ServedItem {
@@ -35,7 +36,7 @@ impl ServedItem {
 
         // Scenarios open on the simulator's page, `play`, and experiments on the laboratory page,
         // `lab`.
-        let scenarios = builtin::ALL_SCENARIOS.iter().map(|(key, _)| ("play", *key));
+        let scenarios = builtin::SCENARIOS.iter().map(|(key, _)| ("play", *key));
         let builtins: Vec<_> =
             scenarios.chain(lab::builtins().map(|experiment| ("lab", experiment.name))).collect();
         if let Some((folder, name)) = builtins.iter().find(|(_, name)| *name == source) {

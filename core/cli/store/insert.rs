@@ -4,20 +4,14 @@ use super::rows::{self, RowOwner};
 use rusqlite::types::ValueRef;
 use rusqlite::{Connection, Result, TransactionBehavior, params_from_iter};
 use std::ops::Range;
-use switchyard::export::database::{Batch, Cell, RunInputs, RunStatus, Table};
-use switchyard::scenario::AddedScenarioKeys;
+use switchyard_api::export::database::{Batch, Cell, RunInputs, RunStatus, Table};
 
 /// The number of rows per `INSERT` statement. SQLite opens the table only once for all of them.
 const ROWS_PER_INSERT: usize = 32;
 
-/// Inserts a new run, marked as unfinished, and returns its number. `additions` holds the scenario
-/// keys that `Scenario` has no field for.
-pub fn insert_run(
-    db: &mut Connection,
-    inputs: &RunInputs,
-    additions: &AddedScenarioKeys,
-) -> Result<i64> {
-    let batch = inputs.batch_with(additions, &RunStatus::start());
+/// Inserts a new run, marked as unfinished, and returns its number.
+pub fn insert_run(db: &mut Connection, inputs: &RunInputs) -> Result<i64> {
+    let batch = inputs.batch(&RunStatus::start());
     let transaction = db.transaction_with_behavior(TransactionBehavior::Immediate)?;
     // Rows belong to a run or a sweep, which are numbered separately.
     let run = RowOwner::Run.next_number(&transaction)?;

@@ -5,7 +5,7 @@
 //! user may also have added columns to a table.
 
 use rusqlite::{Connection, Result, TransactionBehavior};
-use switchyard::export::database::Table;
+use switchyard_api::export::database::Table;
 
 const SWEEP_TABLES: [&str; 8] = [
     "sweeps",

@@ -8,7 +8,7 @@ use rusqlite::{Connection, OptionalExtension as _, params};
 use serde::Serialize;
 use std::path::PathBuf;
 use std::process::ExitCode;
-use switchyard::clock::Time;
+use switchyard_api::clock::Time;
 
 #[derive(Args)]
 #[command(group = ArgGroup::new("one").args(["run", "sweep"]))]

@@ -8,10 +8,9 @@ use std::path::{Path, PathBuf};
 use std::sync::mpsc::{self, Receiver, SyncSender};
 use std::thread::{self, JoinHandle};
 use std::time::Duration;
-use switchyard::export::database::{Batch, Recorder, RunInputs, RunResults, RunStatus};
-use switchyard::scenario::AddedScenarioKeys;
-use switchyard::trace::{DecisionCandidate, Event, Fingerprint, Sink};
-use switchyard::world::World;
+use switchyard_api::export::database::{Batch, Recorder, RunInputs, RunResults, RunStatus};
+use switchyard_api::trace::{DecisionCandidate, Event, Fingerprint, Sink};
+use switchyard_api::world::World;
 
 /// The size at which a batch is sent to the writer thread, about 3,000 tasks. It is small, because
 /// filling the first batch and writing the last do not overlap with the other thread's work.
@@ -42,12 +41,11 @@ struct Writer {
 }
 
 impl StoreWriter {
-    /// Adds a run to the database, as unfinished. `additions` holds the scenario's settings that
-    /// `Scenario` has no fields for.
-    pub fn begin(file: &Path, inputs: &RunInputs, additions: &AddedScenarioKeys) -> Result<Self> {
+    /// Adds a run to the database, as unfinished.
+    pub fn begin(file: &Path, inputs: &RunInputs) -> Result<Self> {
         let mut db = super::open_or_create(file)?;
-        let run = insert::insert_run(&mut db, inputs, additions)
-            .with_context(|| file.display().to_string())?;
+        let run =
+            insert::insert_run(&mut db, inputs).with_context(|| file.display().to_string())?;
 
         let (batches, batch_receiver) = mpsc::sync_channel::<(Batch, RunStatus)>(BACKLOG_MAX);
         let (recycle_sender, recycled) = mpsc::channel();

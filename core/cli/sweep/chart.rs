@@ -3,7 +3,7 @@
 
 use super::report;
 use super::result::{Comparison, SweepResult};
-use switchyard::export::database::interval::{Axis, format_estimate, mean_and_bounds};
+use switchyard_api::export::database::interval::{Axis, format_estimate, mean_and_bounds};
 use switchyard_diagram::svg::{Colour, ColourScheme, Font, Style, SvgBuilder, TextStyle};
 
 /// The height of one row. All sizes in this file are in pixels.

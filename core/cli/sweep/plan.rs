@@ -10,11 +10,11 @@ use serde_json::Value;
 use std::collections::{BTreeMap, BTreeSet};
 use std::fmt;
 use std::path::Path;
-use switchyard::export::database::{EarlyStopRule, SETTINGS_MAX, SweepDesign};
-use switchyard::race::{self, ComparedMetric, Setting};
-use switchyard::scenario::{self, RunConfig};
+use switchyard_api::export::database::{EarlyStopRule, SETTINGS_MAX, SweepDesign};
 use switchyard_api::internal::{expand_range, remove_policy_changes};
+use switchyard_api::race::{self, ComparedMetric, Setting};
 use switchyard_api::scenario::override_pairs;
+use switchyard_api::scenario::{self, Scenario};
 
 /// The extra memory in bytes allowed for each trial's result, and for each task listed in each
 /// setting's scenario.
@@ -51,7 +51,7 @@ pub struct LoadedSweep {
     /// The base scenario as YAML, with the plan's common overrides applied.
     pub scenario_yaml: String,
     /// The run configuration of each setting, in the order of `design.settings`.
-    pub configs: Vec<RunConfig>,
+    pub scenarios: Vec<Scenario>,
     pub metrics: Vec<ComparedMetric>,
     /// Warnings for the user about the settings, which count as lanes of a comparison.
     pub notes: Vec<notes::LaneNote>,
@@ -137,10 +137,10 @@ impl LoadedSweep {
             .flat_map(ScriptFile::overrides)
             .chain(override_pairs(&common.sets))
             .collect();
-        let input::LoadedScenario { config: base, mut notes, .. } =
+        let input::LoadedScenario { scenario: base, mut notes, .. } =
             columns.load_scenario_to_vary(source, &overrides, &mut settings).context("scenario")?;
 
-        let title = [&plan.title, &base.scenario.title]
+        let title = [&plan.title, &base.title]
             .into_iter()
             .find(|title| !title.is_empty())
             .unwrap_or(&plan.scenario);
@@ -154,12 +154,12 @@ impl LoadedSweep {
             version: env!("CARGO_PKG_VERSION").to_owned(),
             settings,
             figures: if keys.is_empty() { vec!["turnaround_mean".to_owned()] } else { keys },
-            first_seed: base.scenario.seed.to_string(),
+            first_seed: base.seed.to_string(),
             seeds: plan.seeds,
             stop: plan.stop,
         };
         design.check().map_err(anyhow::Error::msg)?;
-        let tasks: usize = base.scenario.workload.iter().map(|source| source.tasks.len()).sum();
+        let tasks: usize = base.workload.iter().map(|source| source.tasks.len()).sum();
         memory::allow_extra_bytes(
             (design.max_trials() as u64 + design.settings.len() as u64 * tasks as u64) * ITEM_BYTES,
         );
@@ -167,21 +167,20 @@ impl LoadedSweep {
         let metrics = design
             .figures
             .iter()
-            .map(|key| ComparedMetric::parse(key, &base.scenario).map_err(anyhow::Error::msg))
+            .map(|key| ComparedMetric::parse(key, &base).map_err(anyhow::Error::msg))
             .collect::<Result<_>>()?;
         let configure = |setting: &Setting| {
-            config_for(&base, setting).with_context(|| format!("vary: {}", setting.name))
+            scenario_for(&base, setting).with_context(|| format!("vary: {}", setting.name))
         };
-        let mut configs = design.settings.iter().map(configure).collect::<Result<Vec<_>>>()?;
+        let mut scenarios = design.settings.iter().map(configure).collect::<Result<Vec<_>>>()?;
         // As in a race, the scenario may not replace a policy that a setting chooses.
-        remove_policy_changes(&mut design.settings.iter().zip(&mut configs).collect::<Vec<_>>());
+        remove_policy_changes(&mut design.settings.iter().zip(&mut scenarios).collect::<Vec<_>>());
 
-        let scenarios = configs.iter().map(|config| &config.scenario);
-        notes.extend(scripts::unused_script_notes(script_files, scenarios));
-        notes.extend(scripts::suppressed_output_note(configs.iter()));
+        notes.extend(scripts::unused_script_notes(script_files, scenarios.iter()));
+        notes.extend(scripts::suppressed_output_note(scenarios.iter()));
         let notes =
-            notes::report_lane_notes(&notes, &overrides, design.settings.iter().zip(&configs));
-        Ok(Self { design, scenario_yaml: base.to_yaml(), configs, metrics, notes, plan })
+            notes::report_lane_notes(&notes, &overrides, design.settings.iter().zip(&scenarios));
+        Ok(Self { design, scenario_yaml: base.to_yaml(), scenarios, metrics, notes, plan })
     }
 }
 
@@ -258,7 +257,7 @@ fn build_setting<'a>(overrides: impl Iterator<Item = (&'a String, &'a Value)>) -
 }
 
 /// Returns `base` with `setting` applied.
-fn config_for(base: &RunConfig, setting: &Setting) -> Result<RunConfig> {
+fn scenario_for(base: &Scenario, setting: &Setting) -> Result<Scenario> {
     if setting.sets.is_empty() {
         return Ok(base.clone());
     }

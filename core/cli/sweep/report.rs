@@ -5,10 +5,12 @@ use super::result::{Comparison, GoalResults, Row, SweepResult};
 use super::trials::Trials;
 use crate::output;
 use anyhow::Result;
-use switchyard::export::database::interval::{format_estimate, mean_and_bounds};
-use switchyard::export::text_cell;
-use switchyard::race::{BetterDirection, ComparedMetric, Estimate, Percentiles, Unit, WorkCounts};
+use switchyard_api::export::database::interval::{format_estimate, mean_and_bounds};
+use switchyard_api::export::text_cell;
 use switchyard_api::internal::Conclusion;
+use switchyard_api::race::{
+    BetterDirection, ComparedMetric, Estimate, Percentiles, Unit, WorkCounts,
+};
 
 pub fn text(result: &SweepResult) -> String {
     let mut text = format!("{}\n{}\n", result.design.title, provenance_line(result));

@@ -11,13 +11,13 @@ use crate::store::rows;
 use anyhow::Result;
 use rusqlite::{Connection, TransactionBehavior, params};
 use serde::Serialize;
-use switchyard::expect::ExpectationResult;
-use switchyard::export::database::interval::mean_and_bounds;
-use switchyard::export::database::{SweepDesign, WORK_TABLES};
-use switchyard::race::{
+use switchyard_api::expect::ExpectationResult;
+use switchyard_api::export::database::interval::mean_and_bounds;
+use switchyard_api::export::database::{SweepDesign, WORK_TABLES};
+use switchyard_api::internal::{UnusableSeeds, VIOLATION_PREFIXES};
+use switchyard_api::race::{
     BetterDirection, ComparedMetric, Estimate, Percentiles, Unit, WorkCounts, shortfalls,
 };
-use switchyard_api::internal::{UnusableSeeds, VIOLATION_PREFIXES};
 
 /// The minimum number of seeds before stopping early. Fewer give too poor an estimate of the
 /// variance.

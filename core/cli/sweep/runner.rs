@@ -13,13 +13,13 @@ use std::sync::atomic::{AtomicBool, AtomicUsize, Ordering::Relaxed};
 use std::sync::mpsc;
 use std::thread;
 use std::time::Duration;
-use switchyard::clock::Time;
-use switchyard::expect;
-use switchyard::race::WorkCounts;
-use switchyard::trace::Fingerprint;
-use switchyard::world::World;
+use switchyard_api::clock::Time;
+use switchyard_api::expect;
 use switchyard_api::internal::unexpected_violation;
+use switchyard_api::race::WorkCounts;
 use switchyard_api::scenario::model::Model;
+use switchyard_api::trace::Fingerprint;
+use switchyard_api::world::World;
 
 /// The time for which results are collected into one transaction.
 const BATCH_WINDOW: Duration = Duration::from_millis(20);
@@ -113,11 +113,11 @@ fn run_trial(
     seed: u64,
     is_cancelled: &AtomicBool,
 ) -> Result<Option<Trial>> {
-    let mut config = sweep.configs[setting].clone();
-    config.scenario.seed = seed;
+    let mut scenario = sweep.scenarios[setting].clone();
+    scenario.seed = seed;
     let trial_name = || format!("{}, seed {seed}", sweep.design.settings[setting].name);
-    let mut world = World::from_config(&config).with_context(trial_name)?;
-    backlog::check_offered_load(&Model::new(&config)).with_context(trial_name)?;
+    let mut world = World::new(&scenario).with_context(trial_name)?;
+    backlog::check_offered_load(&Model::new(&scenario)).with_context(trial_name)?;
 
     let mut event_hash = Fingerprint::default();
     while !world.run_with_step_limit(Time::NEVER, STEPS_PER_CHECK, &mut event_hash) {
@@ -129,7 +129,7 @@ fn run_trial(
     world.check_scripts().with_context(trial_name)?;
 
     let view = world.view();
-    let expectations = expect::check_expectations(&config.scenario, &view, &world);
+    let expectations = expect::check_expectations(&scenario, &view, &world);
     let unmet = expectations.iter().filter(|expectation| !expectation.is_met());
     let unmet: Vec<_> = unexpected_violation(&world, &expectations)
         .into_iter()

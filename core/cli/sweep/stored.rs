@@ -7,7 +7,7 @@ use crate::output;
 use anyhow::{Context as _, Result};
 use rusqlite::Connection;
 use serde::Serialize;
-use switchyard::export::database::SweepDesign;
+use switchyard_api::export::database::SweepDesign;
 
 #[derive(Serialize)]
 pub struct StoredSweep {

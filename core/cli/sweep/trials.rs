@@ -5,9 +5,9 @@ use crate::store::rows::{self, RowOwner};
 use anyhow::{Context as _, Result, ensure};
 use rusqlite::{Connection, TransactionBehavior, params};
 use serde::Serialize;
-use switchyard::export::database::{SweepDesign, WORK_TABLES};
-use switchyard::race::{Goals, WorkCounts};
-use switchyard::scenario::RunConfig;
+use switchyard_api::export::database::{SweepDesign, WORK_TABLES};
+use switchyard_api::race::{Goals, WorkCounts};
+use switchyard_api::scenario::Scenario;
 
 /// The result of running one setting with one seed.
 #[derive(Clone)]
@@ -67,12 +67,12 @@ pub fn read_no_expect(db: &Connection, sweep_number: i64) -> Result<bool> {
 }
 
 /// Returns the goals of a stored scenario, or none if this version cannot read it.
-fn read_goals(scenario: &str) -> Goals {
+fn read_goals(yaml: &str) -> Goals {
     // A scenario may list very many tasks, so it is parsed only if that can find a goal.
-    if scenario.contains("expect:")
-        && let Ok(config) = RunConfig::parse(scenario)
+    if yaml.contains("expect:")
+        && let Ok(scenario) = Scenario::parse(yaml)
     {
-        return Goals::new(&config.scenario);
+        return Goals::new(&scenario);
     }
     Goals::default()
 }

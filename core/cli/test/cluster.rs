@@ -18,9 +18,12 @@ use std::collections::VecDeque;
 use std::path::Path;
 use std::process::Command;
 use std::time::Duration;
-use switchyard::clock::{self, Time};
-use switchyard::hint::truncate_chars;
-use switchyard::lab::workbench::{Abort, Input, MachineLag, Nodes, Output, RunNotification};
+use switchyard_api::clock::{self, Time};
+use switchyard_api::hint::truncate_chars;
+use switchyard_laboratory::{
+    workbench::Abort, workbench::Input, workbench::MachineLag, workbench::Nodes, workbench::Output,
+    workbench::RunNotification,
+};
 
 /// The approximate number of node inputs per simulated second above which virtual time is slower
 /// than real time. Inputs are counted rather than timed, so that the choice of clock does not

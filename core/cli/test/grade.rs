@@ -5,9 +5,9 @@ use super::cluster::Clock;
 use super::program::{Executable, Program};
 use super::runner::ProgramRunner;
 use anyhow::{Result, bail};
-use switchyard::lab::workbench::{Challenge, Script};
 use switchyard_history::Holds;
 use switchyard_history::workload::Rules;
+use switchyard_laboratory::{workbench::Challenge, workbench::Script};
 
 /// The number of seeds with which each test of a challenge must pass.
 const SEEDS: u64 = 3;

@@ -4,7 +4,7 @@
 use crate::output;
 use std::fs::File;
 use std::io::Write as _;
-use switchyard::hint::truncate_chars;
+use switchyard_api::hint::truncate_chars;
 
 /// The number of bytes after which the log file and its console copy are truncated.
 const BYTES_MAX: usize = 32_000_000;

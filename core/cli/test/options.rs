@@ -10,12 +10,13 @@ use clap::builder::{PossibleValuesParser, TypedValueParser};
 use std::ffi::OsString;
 use std::num::NonZero;
 use std::path::PathBuf;
-use switchyard::clock::Duration;
-use switchyard::lab::workbench::{
-    Challenge, LatencyDistribution, NODES_MAX, Nemesis, TestSettings, Topology,
-};
+use switchyard_api::clock::Duration;
 use switchyard_history::Criterion;
 use switchyard_history::workload::{self, Rules, Workload};
+use switchyard_laboratory::{
+    workbench::Challenge, workbench::LatencyDistribution, workbench::NODES_MAX, workbench::Nemesis,
+    workbench::TestSettings, workbench::Topology,
+};
 use switchyard_own_raft::Stage;
 
 #[derive(Args)]

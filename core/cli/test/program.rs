@@ -11,7 +11,7 @@ use std::os::unix::fs::PermissionsExt as _;
 use std::path::{Path, PathBuf};
 use std::process::Command;
 use std::{env, fs, io};
-use switchyard::clock::Time;
+use switchyard_api::clock::Time;
 
 /// The variables that a student's program gets, besides `PATH`, `HOME` and `TMPDIR`. Java sizes its
 /// heap by the computer's memory, and on a large one would not start within the limit.

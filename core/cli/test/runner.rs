@@ -13,7 +13,9 @@ use serde_json::json;
 use std::fs::File;
 use std::path::Path;
 use std::time::Duration;
-use switchyard::lab::workbench::{Abort, Run, Script, TestSettings};
+use switchyard_laboratory::{
+    workbench::Abort, workbench::Run, workbench::Script, workbench::TestSettings,
+};
 
 /// The time within which a node that cannot take a second `init` is expected to exit.
 const EXIT_WAIT: Duration = Duration::from_secs(1);

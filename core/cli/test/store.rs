@@ -4,9 +4,9 @@ use crate::{output, wall_clock};
 use anyhow::{Context as _, Result};
 use std::path::{Path, PathBuf};
 use std::{fs, io};
-use switchyard::lab::workbench::{FailureReason, Run, Verdict};
 use switchyard_diagram::{JudgedRecording, Options, Theme, View};
 use switchyard_history::workload::{history_edn, history_txt, results_edn};
+use switchyard_laboratory::{workbench::FailureReason, workbench::Run, workbench::Verdict};
 
 pub struct RunFolder {
     store: PathBuf,

@@ -5,7 +5,7 @@
 
 use super::store_cli::TestFolder;
 use serde_json::Value;
-use switchyard::builtin::ALL_SCENARIOS;
+use switchyard::builtin::SCENARIOS;
 use switchyard_support::Edited as _;
 
 /// A producer, and a queue whose single worker has a third of the capacity that it needs.
@@ -35,7 +35,7 @@ fn words<'a>(text: &'a str, start: &str) -> Vec<&'a str> {
 #[test]
 fn the_brief_answer_of_every_built_in_scenario_fits_one_screen() {
     let folder = TestFolder::new("brief");
-    for (key, _) in ALL_SCENARIOS {
+    for (key, _) in SCENARIOS {
         let text = folder.run_ok(&format!("run {key} --brief"));
         assert!(text.lines().count() <= 30, "{text}");
         assert!(text.lines().all(|line| line.chars().count() <= 100), "{text}");

@@ -9,7 +9,7 @@ use roxmltree::{Document, Node};
 use serde_json::{Value, json};
 use std::collections::BTreeSet;
 use std::io::{Cursor, read_to_string};
-use switchyard::homework::{BankFormat, Homework, HomeworkOptions};
+use switchyard_api::homework::{BankFormat, Homework, HomeworkOptions};
 use zip::ZipArchive;
 
 const VARIANTS: usize = 200;

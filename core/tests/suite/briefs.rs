@@ -7,15 +7,15 @@ mod shortcuts;
 
 use serde::Deserialize;
 use std::collections::BTreeMap;
-use switchyard::class::{CodeVerdict, GradedClass};
 use switchyard::clock::Time;
 use switchyard::diagnosis::{Goal, diagnose};
-use switchyard::exercise::{
-    self, Assignment, BRIEFS, CodeError, Design, DesignBrief, ReplayMatch, SeedRun,
-};
-use switchyard::markup::Lang;
 use switchyard::scenario::{Input, from_text};
 use switchyard::world::World;
+use switchyard_api::class::{CodeVerdict, GradedClass};
+use switchyard_api::exercise::{
+    self, Assignment, BRIEFS, CodeError, Design, DesignBrief, ReplayMatch, SeedRun,
+};
+use switchyard_api::markup::Lang;
 use switchyard_support::Edited as _;
 use switchyard_support::scope::quick_or_full;
 
@@ -84,7 +84,7 @@ fn builtin_briefs_are_valid_files_in_both_languages() {
         for text in [&file.title, &file.task].into_iter().chain(&file.hints).chain(goals) {
             assert_ne!(text.translate("en"), text.translate("zh"), "{key}");
         }
-        assert!(assignment.config().notes().is_empty(), "{key}");
+        assert!(assignment.scenario().notes().is_empty(), "{key}");
         assert!(file.student_seeds.is_empty(), "{key}: a class runs each design only once");
     }
 }
@@ -94,13 +94,13 @@ fn builtin_briefs_open_while_a_goal_is_missed() {
     let mut healthy = Vec::new();
     for (key, _) in BRIEFS {
         let assignment = Assignment::builtin(key).unwrap();
-        let (config, at) = (assignment.config(), assignment.file().at);
-        let mut world = World::from_config(&config).unwrap();
+        let (scenario, at) = (assignment.scenario(), assignment.file().at);
+        let mut world = World::new(&scenario).unwrap();
         world.record_system();
         world.run(at, &mut ());
 
         let history = world.system_history().unwrap();
-        let goals = Goal::all(&config.scenario);
+        let goals = Goal::all(&scenario);
         if diagnose(&history, &goals, history.index_at(at).unwrap()).symptom.is_none() {
             healthy.push(key);
         }
@@ -142,7 +142,7 @@ fn starting_wrong_and_expensive_designs_fail() {
 #[test]
 fn rejecting_most_requests_fails() {
     for_each_builtin(|key, brief, designs| {
-        let mut world = World::from_config(&brief.config(&designs.rejecting, 1).unwrap()).unwrap();
+        let mut world = World::new(&brief.scenario(&designs.rejecting, 1).unwrap()).unwrap();
         world.run_with_step_limit(Time::NEVER, u64::MAX, &mut ());
         assert!(world.layers().iter().any(|layer| layer.error_rate > Some(0.5)), "{key}");
         assert!(!passes(brief, &designs.rejecting, 1), "{key}");
@@ -199,8 +199,9 @@ fn a_fault_follows_its_replica_when_names_change() {
     for (nodes, before, after) in [("{}, {}", "w2", "w4"), ("{name: web}", "web", "web1")] {
         let text = OWN.edited("{name: web, count: 2}", nodes).edited("web2", before);
         let assignment = Assignment::parse(&text).unwrap();
-        let config = assignment.brief().unwrap().config(&design("{nodes.0.count: 3}"), 1).unwrap();
-        assert_eq!(config.scenario.script[0].input, Input::Crash(after.to_owned()));
+        let scenario =
+            assignment.brief().unwrap().scenario(&design("{nodes.0.count: 3}"), 1).unwrap();
+        assert_eq!(scenario.script[0].input, Input::Crash(after.to_owned()));
     }
 }
 
@@ -208,7 +209,7 @@ fn a_fault_follows_its_replica_when_names_change() {
 fn a_result_is_the_same_in_portions() {
     let assignment = Assignment::parse(OWN).unwrap();
     let brief = assignment.brief().unwrap();
-    let mut run = SeedRun::new(&brief.config(&Design::default(), 1).unwrap()).unwrap();
+    let mut run = SeedRun::new(&brief.scenario(&Design::default(), 1).unwrap()).unwrap();
     let result = std::iter::repeat_with(|| run.advance(100).unwrap()).flatten().next().unwrap();
     assert_eq!(result, brief.check_seed(&Design::default(), 1).unwrap());
     assert_eq!(brief.verdict(0, &result).value, Some(f64::INFINITY));

@@ -5,20 +5,20 @@
 
 use std::f64::consts::E;
 use switchyard::clock::Time;
-use switchyard::expect;
-use switchyard::race::{Estimate, MinimumSearch, MinimumSearchPlan, MinimumSearchResults};
-use switchyard::scenario::RunConfig;
+use switchyard::scenario::Scenario;
 use switchyard::world::World;
+use switchyard_api::expect;
+use switchyard_api::race::{Estimate, MinimumSearch, MinimumSearchPlan, MinimumSearchResults};
 use switchyard_support::Edited as _;
 
-fn run(config: &RunConfig) -> World {
-    let mut world = World::from_config(config).unwrap();
+fn run(scenario: &Scenario) -> World {
+    let mut world = World::new(scenario).unwrap();
     assert!(world.run_with_step_limit(Time::NEVER, u64::MAX, &mut ()));
     world
 }
 
 fn measure<const N: usize>(text: &str, seed: u64, names: [&str; N]) -> [f64; N] {
-    let world = run(&RunConfig::parse_with(text, &[("seed", &seed.to_string())]).unwrap());
+    let world = run(&Scenario::parse_with(text, &[("seed", &seed.to_string())]).unwrap());
     let view = world.view();
     names
         .map(|name| expect::measured_value(&view, &world, name).unwrap_or_else(|| panic!("{name}")))
@@ -69,13 +69,13 @@ fn search_concurrently(
         metric: metric.to_owned(),
         seeds: 5,
     };
-    let config = RunConfig::parse(text).unwrap();
+    let scenario = Scenario::parse(text).unwrap();
     let mut search = MinimumSearch::new(&plan);
     while let due = search.pending_trials()
         && !due.is_empty()
     {
         for trial in due.into_iter().take(concurrency).rev() {
-            search.record(trial, plan.run(config.clone(), trial)).unwrap();
+            search.record(trial, plan.run(scenario.clone(), trial)).unwrap();
         }
     }
     search.findings()
@@ -269,7 +269,7 @@ fn a_warm_up_leaves_out_what_began_in_it() {
 fn workers_that_wait_for_themselves_are_reported_as_a_deadlock() {
     // With `holds_worker`, a task keeps its CPU until its calls are answered.
     let text = "{version: 1, nodes: [{}], workload: [{tasks: [{work: 1s}], calls: a, holds_worker: true}, {class: a, service: {fixed: 1s}}]}";
-    let sentence = run(&RunConfig::parse(text).unwrap()).progress().unfinished.unwrap().sentence;
+    let sentence = run(&Scenario::parse(text).unwrap()).progress().unfinished.unwrap().sentence;
     assert!(sentence.contains("deadlock"), "{sentence}");
 }
 
@@ -280,7 +280,7 @@ fn call_cycles_and_excessive_fan_out_are_errors_with_a_location() {
             .map(|n| format!("\n  - {{class: t{n}, service: {{fixed: 1s}}, calls: {}}}", calls(n)))
             .collect();
         let error =
-            RunConfig::parse(&format!("version: 1\nnodes: [{{}}]\nworkload:{tiers}")).unwrap_err();
+            Scenario::parse(&format!("version: 1\nnodes: [{{}}]\nworkload:{tiers}")).unwrap_err();
         assert!(error.line > 3, "{error}");
         assert!(error.path.ends_with("calls"), "{error}");
         error.message
@@ -297,7 +297,7 @@ fn call_cycles_and_excessive_fan_out_are_errors_with_a_location() {
 fn crashing_a_region_crashes_its_workers_and_control_nodes() {
     let text = "{version: 1, until: 5s, control: raft, network: {control: [eu, us, us], regions: {eu: {us: 40ms}}},
         nodes: [{name: a, count: 2, region: eu}, {name: b, region: us}], script: [{at: 1s, crash: eu}]}";
-    let view = run(&RunConfig::parse(text).unwrap()).view();
+    let view = run(&Scenario::parse(text).unwrap()).view();
     let healths = view
         .workers
         .iter()
@@ -311,7 +311,7 @@ fn crashing_a_region_crashes_its_workers_and_control_nodes() {
 fn units_and_ranges_are_read_as_people_type_them() {
     let parse_with = |rate: &str, bounds: [&str; 3]| {
         let [latency, success, count] = bounds;
-        RunConfig::parse(&format!(
+        Scenario::parse(&format!(
             "{{version: 1, until: 1s, nodes: [{{}}], workload: [{{arrivals: {{poisson: {{rate: {rate}}}}}, service: {{fixed: 1s}}, clients: 1}}],
               expect: {{requests.latency.p99: {{max: {latency}}}, clients.success: {{min: {success}}}, clients.failed: {count}}}}}"
         ))
@@ -343,7 +343,7 @@ fn a_replacement_serves_its_tier_once_its_joining_is_committed() {
               policies: {{balance: {balance}, detect: {{heartbeat: 100ms, timeout: 500ms}}, heal: [{{replace: {{after: 1s}}}}]}},
               script: [{{at: 1s, crash: w3}}]}}"
         );
-        let nodes = run(&RunConfig::parse(&text).unwrap()).view().workers;
+        let nodes = run(&Scenario::parse(&text).unwrap()).view().workers;
         assert!(nodes[0].finished == 0, "{tier} under {balance}");
         assert!(nodes[3].finished > 100, "{tier} under {balance}");
     }

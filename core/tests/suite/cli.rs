@@ -8,11 +8,11 @@ mod summary;
 use std::io::Write;
 use std::path::{Path, PathBuf};
 use std::process::{Command, Output, Stdio};
-use switchyard::builtin;
 use switchyard::clock::Time;
-use switchyard::link::{self, Link, RunLink};
 use switchyard::scenario::Input;
 use switchyard::session::Session;
+use switchyard_api::builtin;
+use switchyard_api::link::{self, RunLink};
 use switchyard_support::Edited as _;
 
 /// Runs `switchyard` with `args`, writing `stdin` to its standard input.
@@ -295,7 +295,7 @@ fn a_shared_link_runs() {
     session.seek(Time(9_000_000));
     let inputs = &session.branches()[0].inputs;
     let hash = session.fingerprint().value();
-    let replay_link = link::encode(&session.config().scenario, inputs, session.now(), Some(hash));
+    let replay_link = link::encode(&session.scenario(), inputs, session.now(), Some(hash));
     assert!(
         run_ok(&["run", &replay_link], "").contains("requeued"),
         "the run comes to the fingerprint that was shared"
@@ -318,7 +318,7 @@ fn a_shared_link_runs() {
 
     // The note names the two of the link's `marks` (intermediate hashes) between which the runs
     // diverge.
-    let mut shared = Link { fingerprint: Some(1), ..RunLink::from_session(&session).link };
+    let mut shared = RunLink { fingerprint: Some(1), ..RunLink::from_session(&session) };
     assert!(shared.marks.len() > 3, "{:?}", shared.marks);
     let [equal_count, diverged_by] = [shared.marks[1].seq.0 + 1, shared.marks[2].seq.0];
     for mark in &mut shared.marks[2..] {
@@ -719,10 +719,10 @@ fn a_link_that_was_shared_as_a_race_brings_its_lanes() {
         scenario.with(&[("policies.queue", queue)]).expect("the queue policy is built in").policies
     };
     let lanes = [policies_with("fcfs"), policies_with("sjf"), policies_with("srtf")];
-    let shared = Link {
+    let shared = RunLink {
         at: Time(1_000_000),
         lanes: lanes.to_vec(),
-        ..Link::from_scenario(scenario.clone())
+        ..RunLink::from_scenario(scenario.clone())
     }
     .encode();
 
@@ -804,7 +804,7 @@ fn invalid_race_is_rejected_with_its_location() {
 /// A completion code proves that an exercise was solved.
 #[test]
 fn solving_link_earns_a_valid_completion_code() {
-    let exercise = switchyard::exercise::exercise("partition").unwrap();
+    let exercise = switchyard_api::exercise::exercise("partition").unwrap();
     let inputs = |text: &str| switchyard::scenario::from_text(text).unwrap();
     let shared = |inputs: &[_]| link::encode(&exercise.scenario, inputs, Time::ZERO, None);
 
@@ -851,7 +851,7 @@ fn the_code_of_a_teachers_exercise_is_verified_against_its_link() {
 fn puzzle_code_is_verified() {
     assert_eq!(
         run_ok(
-            &["verify-code", &switchyard::exercise::puzzle::code("quorums", &[1, 2]).unwrap()],
+            &["verify-code", &switchyard_api::exercise::puzzle::code("quorums", &[1, 2]).unwrap()],
             ""
         ),
         "quorums: solved\n"

@@ -3,8 +3,8 @@
 #![cfg(not(target_arch = "wasm32"))]
 #![cfg(feature = "script")]
 
-use switchyard::exercise::{Assignment, CODE_EXERCISES, TestVerdict};
 use switchyard::script::Script;
+use switchyard_api::exercise::{Assignment, CODE_EXERCISES, TestVerdict};
 use switchyard_support::Edited as _;
 
 const CUSTOM_EXERCISE: &str = "task: Place them.
@@ -208,6 +208,7 @@ fn a_source_keeps_its_queue_if_another_calls_the_script() {
     let file = exercise_with_source_policy("queue", "lifo, nodes: [w1]", "fcfs")
         .edited("write:", "    - {class: other, think: 1s, service: 1s, nodes: [w2]}\nwrite:");
     let assignment = Assignment::parse(&file).unwrap();
-    let config = assignment.coding().unwrap().config(&Script::new("fn key(task, now) { 0 }"), 1);
-    assert_eq!(config.additions.source(0).queue.as_ref().unwrap().key(), "lifo");
+    let scenario =
+        assignment.coding().unwrap().scenario(&Script::new("fn key(task, now) { 0 }"), 1);
+    assert_eq!(scenario.workload[0].queue.as_ref().unwrap().key(), "lifo");
 }

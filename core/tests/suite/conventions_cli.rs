@@ -7,7 +7,7 @@
 use super::store_cli::TestFolder;
 use serde_json::{Value, json};
 use std::fs;
-use switchyard::exercise::puzzle;
+use switchyard_api::exercise::puzzle;
 use switchyard_support::Edited as _;
 
 fn folder_with_inputs(name: &str) -> TestFolder {

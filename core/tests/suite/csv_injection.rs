@@ -36,7 +36,7 @@ fn race_csv_escapes_setting_names() {
     let settings = ["=a", "@b"].map(|name| Setting { name: name.to_owned(), sets: Vec::new() });
     let mut csv = Vec::new();
     switchyard::export::race::csv(
-        &Race::new(&scenario, &settings, 1).unwrap().run_to_end(&|_| ()).unwrap(),
+        &Race::from_config(&scenario, &settings, 1).unwrap().run_to_end(&|_| ()).unwrap(),
         &mut csv,
     )
     .unwrap();

@@ -8,7 +8,7 @@ mod rules;
 
 use switchyard::clock::Time;
 use switchyard::policy::{Entry, Extensible, Param, Policy, Value, Values};
-use switchyard::scenario::RunConfig;
+use switchyard::scenario::Scenario;
 use switchyard::trace::{Fingerprint, Trace};
 use switchyard::world::World;
 
@@ -29,8 +29,8 @@ const PARAMS: &[Param] = &[Param::integer("target", 0, 9, 0, "The decision to ma
 
 type Build<T> = fn(&Values) -> Box<T>;
 
-fn config(overrides: &[(&str, &str)]) -> RunConfig {
-    RunConfig::parse_with(SCENARIO, overrides).unwrap()
+fn scenario(overrides: &[(&str, &str)]) -> Scenario {
+    Scenario::parse_with(SCENARIO, overrides).unwrap()
 }
 
 /// Creates a custom policy of the family `F` (queueing, balancing and so on). Its descriptor
@@ -47,8 +47,8 @@ struct Run {
     fingerprint: Fingerprint,
 }
 
-fn run(config: &RunConfig) -> Run {
-    let mut world = World::from_config(config).unwrap();
+fn run(scenario: &Scenario) -> Run {
+    let mut world = World::new(scenario).unwrap();
     let mut trace = Trace::new(100_000);
     let mut fingerprint = Fingerprint::default();
     world.run(Time::NEVER, &mut (&mut trace, &mut fingerprint));

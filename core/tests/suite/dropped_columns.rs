@@ -2,10 +2,10 @@
 //! unless it cannot affect scheduling.
 
 use serde_json::json;
-use switchyard::homework::{Homework, HomeworkOptions};
-use switchyard::import::{self, table::known_columns};
-use switchyard::jobs::question::Question;
-use switchyard::solve::solve_with_notes;
+use switchyard_api::homework::{Homework, HomeworkOptions};
+use switchyard_api::import::{self, table::known_columns};
+use switchyard_api::jobs::question::Question;
+use switchyard_solve::solve_with_notes;
 
 /// A heading, and its cells for two jobs.
 type Column = (&'static str, [u32; 2]);

@@ -9,9 +9,9 @@ use std::fs;
 use std::path::{Path, PathBuf};
 use std::process::Command;
 use switchyard::clock::Time;
-use switchyard::exercise::{Assignment, Design, puzzle};
-use switchyard::link;
 use switchyard::scenario::{Step, from_text};
+use switchyard_api::exercise::{Assignment, Design, puzzle};
+use switchyard_api::link;
 
 const SRTF: &str = "fn key(task, now) { task.remaining }\nfn preemptive() { true }";
 const SJF: &str = "fn key(task, now) { task.work }";
@@ -50,7 +50,7 @@ fn codes_of_a_design_brief_are_verified_and_graded() {
     let results = assignment.brief().unwrap().check(&design).unwrap();
     let code = assignment.design_code(&design, &results).unwrap();
     let forged = assignment.design_code(&from_text("{until: 1s}").unwrap(), &results).unwrap();
-    let run = link::RunLink::from_config(assignment.config()).encode();
+    let run = link::RunLink::from_scenario(assignment.scenario().clone()).encode();
     let url = format!("https://example.org/play/#{run}");
     let files = [("ada.txt", code.as_str()), ("bob.txt", &forged), ("eve.txt", &url)];
     let folder = folder_with_files("brief", &files);
@@ -142,7 +142,7 @@ fn a_failed_test_links_to_its_run_and_the_link_can_be_handed_in() {
     let (message, address) = json["tests"][1]["output"].as_str().unwrap().split_once('\n').unwrap();
     assert!(address.starts_with("https://example.org/sy/play/#"), "{address}");
     switchyard::script::install();
-    let scenario = link::decode(address).unwrap().scenario;
+    let scenario = link::RunLink::decode(address).unwrap().scenario;
     assert!((1000..1005).contains(&scenario.seed), "{message}");
     assert!(message.ends_with(&format!("(seed {})", scenario.seed)), "{message}");
     assert_eq!(serde_json::from_str::<Value>(&results(address)).unwrap(), json);

@@ -232,7 +232,7 @@ fn a_stored_scenario_of_any_length_runs_again() {
     for (run, file) in [(1, "long.csv"), (2, "quoted.yaml")] {
         folder.run_ok(&format!("run {file} --store runs.db"));
         let scenario = folder.run_ok(&format!("show runs.db {run} --format scenario"));
-        assert_eq!(scenario.len() > switchyard::scenario::TEXT_LIMIT, run == 1);
+        assert_eq!(scenario.len() > switchyard_api::scenario::TEXT_LIMIT, run == 1);
         folder.write("shown", &scenario);
         let rerun = folder
             .command("run -")

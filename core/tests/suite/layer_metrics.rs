@@ -1,9 +1,9 @@
 //! The metrics of each class, checked against schedules that are worked out by hand.
 
 use switchyard::clock::Time;
-use switchyard::expect::measured_value;
-use switchyard::scenario::RunConfig;
+use switchyard::scenario::Scenario;
 use switchyard::world::World;
+use switchyard_api::expect::measured_value;
 
 /// Two requests work from 0 to 1 s, and hold the connection from 1 to 3 s and from 3 to 5 s. The
 /// third gets its thread at 3 s, works until 4 s, and holds the connection from 5 to 7 s.
@@ -23,11 +23,11 @@ const ADMIT_ONE: (&str, &str) = ("workload.1.admit", "{token_bucket: {rate: 0.1,
 
 /// Runs [`POOL`] with `overrides`, and returns a function that looks up its metrics.
 fn run(overrides: &[(&str, &str)]) -> impl Fn(&str) -> Option<f64> + use<> {
-    let config = RunConfig::parse(POOL).unwrap().into_overridden(overrides).unwrap();
-    let mut world = World::from_config(&config).unwrap();
+    let scenario = Scenario::parse(POOL).unwrap().into_overridden(overrides).unwrap();
+    let mut world = World::new(&scenario).unwrap();
     world.run(Time::NEVER, &mut ());
     move |name| {
-        config.scenario.check_metric_name(name).unwrap();
+        scenario.check_metric_name(name).unwrap();
         measured_value(&world.view(), &world, name)
     }
 }
@@ -182,7 +182,7 @@ fn sources_of_one_class_are_combined() {
 
 #[test]
 fn an_unknown_metric_lists_those_of_its_group() {
-    let scenario = RunConfig::parse(POOL).unwrap().scenario;
+    let scenario = Scenario::parse(POOL).unwrap();
     let error = scenario.check_metric_name("layers.db.cache").unwrap_err();
     assert!(error.contains("cache.hit_ratio, cache.hits, cache.misses"), "{error}");
 }

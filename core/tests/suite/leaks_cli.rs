@@ -8,9 +8,9 @@
 
 use super::store_cli::TestFolder;
 use std::fs;
-use switchyard::cluster::{self, File, NameHandling};
-use switchyard::import;
 use switchyard::link::RunLink;
+use switchyard_api::cluster::{self, File, NameHandling};
+use switchyard_api::import;
 
 const COMPOSE: &str = r#"# MARKER-comment
 x-shared: &shared {labels: [MARKER-key=MARKER-anchor]}
@@ -219,9 +219,10 @@ fn check_scenario(folder: &TestFolder, name: &str) {
     assert_no_marker("the database", &database);
 
     let loader = |path: &str| fs::read(folder.0.join(path)).ok();
-    let imported = import::open_config(None, name, folder.read(name).as_bytes(), &loader).unwrap();
-    let link = RunLink::from_config(imported.config).encode();
-    let linked = RunLink::decode(&link).unwrap().to_config().to_yaml();
+    let imported =
+        import::open_with_loader(None, name, folder.read(name).as_bytes(), &loader).unwrap();
+    let link = RunLink::from_scenario(imported.scenario).encode();
+    let linked = RunLink::decode(&link).unwrap().to_scenario().to_yaml();
     assert!(linked.contains("needed"), "{name}");
     assert_no_marker("the link", &linked);
 }

@@ -8,8 +8,7 @@
 
 #![allow(clippy::unwrap_used)]
 
-mod added_scenario_keys;
-mod added_keys_in_lab;
+mod scenario_keys;
 mod answers_cli;
 mod briefs;
 mod capacity;

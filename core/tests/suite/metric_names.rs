@@ -3,10 +3,10 @@
 
 use switchyard::clock::Time;
 use switchyard::diagnosis::Goal;
-use switchyard::expect::{METRICS, measured_value, metric_unit};
-use switchyard::race::ComparedMetric;
-use switchyard::scenario::{Bounds, RunConfig};
+use switchyard::scenario::{Bounds, Scenario};
 use switchyard::world::World;
+use switchyard_api::expect::{METRICS, measured_value, metric_unit};
+use switchyard_api::race::ComparedMetric;
 
 /// Names that begin with the name of another item, or end like the first segment of a metric.
 const NAMES: [&str; 7] =
@@ -30,21 +30,21 @@ batch:
   queues: [{name: 'NAME'}]
   jobs: [{name: 'NAME', queue: 'NAME', stages: [{tasks: 1, service: {fixed: 1s}}]}]";
 
-fn parse(system: &str, name: &str) -> RunConfig {
-    RunConfig::parse(&format!("version: 1\nuntil: 3s{system}").replace("NAME", name)).unwrap()
+fn parse(system: &str, name: &str) -> Scenario {
+    Scenario::parse(&format!("version: 1\nuntil: 3s{system}").replace("NAME", name)).unwrap()
 }
 
 /// Returns the value of the metric `pattern` for an item called `name`, and how it is interpreted.
 fn measure(system: &str, pattern: &str, name: &str) -> (Option<f64>, String) {
     let expect = format!("expect: {{'{pattern}': 0, '\"{pattern}\" >= 0': true}}");
-    let config = parse(&format!("{system}\n{expect}"), name);
-    let mut world = World::from_config(&config).unwrap();
+    let scenario = parse(&format!("{system}\n{expect}"), name);
+    let mut world = World::new(&scenario).unwrap();
     world.run(Time::NEVER, &mut ());
 
     let metric = pattern.replace("NAME", name);
     let view = world.view();
     let condition = measured_value(&view, &world, &format!("'{metric}' >= 0"));
-    let compared = ComparedMetric::parse(&metric, &config.scenario).unwrap();
+    let compared = ComparedMetric::parse(&metric, &scenario).unwrap();
     let goal = Goal::new(&metric, Bounds { min: None, max: Some(1.0) });
     let goal = goal.map(|goal| (goal.kind, goal.class() == Some(name)));
     let meaning = (condition, goal, metric_unit(&metric), compared.unit_and_direction());
@@ -80,7 +80,7 @@ fn a_longer_name_does_not_hide_the_metrics_of_a_shorter_one() {
 
 #[test]
 fn an_error_quotes_the_unknown_part_of_a_dotted_path() {
-    let scenario = parse(TIERS, "db.read").scenario;
+    let scenario = parse(TIERS, "db.read");
     for (metric, expected) in [
         ("layers.db.read.latency.p98", r#"no metric "latency.p98""#),
         ("layers.bd.read.latency.p99", r#"no class "bd.read""#),

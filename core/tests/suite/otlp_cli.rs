@@ -7,7 +7,7 @@
 use super::store_cli::TestFolder;
 use serde_json::Value;
 use std::collections::{BTreeMap, BTreeSet};
-use switchyard::scenario::RunConfig;
+use switchyard::scenario::Scenario;
 use switchyard::spans::SpanKind;
 use switchyard::world::World;
 
@@ -142,7 +142,7 @@ fn each_request_is_drawn_as_one_tree_with_a_service_for_each_tier() {
         assert!(json.contains("switchyard.unfinished"), "{ending}");
 
         let export = Export::parse(&json);
-        let mut world = World::from_config(&RunConfig::parse(&scenario).unwrap()).unwrap();
+        let mut world = World::new(&Scenario::parse(&scenario).unwrap()).unwrap();
         for span in export.0.values() {
             export.check_span(span);
             if export.parent(span).is_none() {

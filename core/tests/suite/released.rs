@@ -18,11 +18,11 @@ use switchyard::clock::Time;
 use switchyard::consensus::raft::Why;
 use switchyard::export::{Report, ndjson::Line};
 use switchyard::link::RunLink;
-use switchyard::scenario::{RunConfig, from_text};
+use switchyard::scenario::{Scenario, from_text};
 use switchyard::trace::{DecisionCandidate, Event, EventKind, Fingerprint, Sink, Site};
 use switchyard::world::World;
-use switchyard::{builtin, race};
 use switchyard_api::exercise;
+use switchyard_api::{builtin, race};
 
 /// The number of events of each type to inspect per run. One is not enough, because events of a
 /// type vary in their fields.
@@ -65,7 +65,7 @@ fn links_open_where_they_did() {
         let name = string_field(&link, "name");
         let run = RunLink::decode(&string_field(&link, "link"))
             .unwrap_or_else(|error| panic!("{name}: {error}"));
-        let decoded = &run.link;
+        let decoded = &run;
         assert_eq!(decoded.scenario.title, string_field(&link, "title"), "{name}");
 
         // A race runs one scenario under several policies, each in its own lane.
@@ -105,7 +105,7 @@ fn links_act_on_the_messages_that_they_did() {
         assert_eq!(targeted_messages(&run), link["messages"], "{}", link["name"]);
 
         // The comparison must notice an earlier event, which shifts the numbers of the messages.
-        run.link.scenario.script.push(from_text("{at: 0s, pause: w3}").unwrap());
+        run.scenario.script.push(from_text("{at: 0s, pause: w3}").unwrap());
         assert_ne!(targeted_messages(&run), link["messages"], "{}", link["name"]);
     }
 }
@@ -113,9 +113,9 @@ fn links_act_on_the_messages_that_they_did() {
 /// Replays a link, and describes the sending and the end of each message that an input names. The
 /// descriptions leave out the numbers of the events.
 fn targeted_messages(run: &RunLink) -> Value {
-    let targets = run.link.inputs().iter().filter_map(|step| step.input.target_message());
+    let targets = run.inputs().iter().filter_map(|step| step.input.target_message());
     let mut sink = MessageSink { targets: targets.collect(), events: Vec::new() };
-    let mut world = World::from_config(&run.to_config()).expect("the link was decoded");
+    let mut world = World::new(&run.to_scenario()).expect("the link was decoded");
     world.run(Time::NEVER, &mut sink);
     sink.events.into()
 }
@@ -299,7 +299,7 @@ fn collect_command_names(scratch: &Path, call: &Value, names: &mut BTreeSet<Stri
             );
         }
         "yaml" => {
-            drop(RunConfig::parse(&printed).unwrap_or_else(|error| panic!("{args:?}: {error}")))
+            drop(Scenario::parse(&printed).unwrap_or_else(|error| panic!("{args:?}: {error}")))
         }
         _ => assert!(!printed.trim().is_empty(), "{args:?}"),
     }
@@ -315,15 +315,15 @@ fn collect_scenario_names(release: &Path, names: &mut BTreeSet<String>) {
     files.sort();
     let is_list = |path: &PathBuf| path.extension().is_some_and(|extension| extension == "txt");
     for file in files.iter().filter(|path| !is_list(path)) {
-        let mut config = RunConfig::parse(&read(file))
+        let mut scenario = Scenario::parse(&read(file))
             .unwrap_or_else(|error| panic!("{}: {error}", file.display()));
-        collect_run_names(&config, names);
+        collect_run_names(&scenario, names);
         // Try more seeds, because the reasons in a protocol's events depend on its message order,
         // which a bug fix may change.
-        if config.scenario.is_replicated() {
+        if scenario.is_replicated() {
             for seed in 1..=EXTRA_SEEDS {
-                config.scenario.seed = seed;
-                collect_run_names(&config, names);
+                scenario.seed = seed;
+                collect_run_names(&scenario, names);
             }
         }
     }
@@ -332,14 +332,16 @@ fn collect_scenario_names(release: &Path, names: &mut BTreeSet<String>) {
         .filter(|path| is_list(path))
         .flat_map(|path| read(path).lines().map(str::to_owned).collect::<Vec<_>>())
     {
-        collect_run_names(&builtin::config(&key).unwrap_or_else(|| panic!("{key} is gone")), names);
+        collect_run_names(
+            &builtin::scenario(&key).unwrap_or_else(|| panic!("{key} is gone")),
+            names,
+        );
     }
 }
 
-fn collect_run_names(config: &RunConfig, names: &mut BTreeSet<String>) {
-    let scenario = &config.scenario;
-    let mut world = World::from_config(config)
-        .unwrap_or_else(|problem| panic!("{}: {problem}", scenario.title));
+fn collect_run_names(scenario: &Scenario, names: &mut BTreeSet<String>) {
+    let mut world =
+        World::new(scenario).unwrap_or_else(|problem| panic!("{}: {problem}", scenario.title));
     let mut events = EventNameSink { seen: Vec::new(), names: BTreeSet::new() };
     world.run(Time::NEVER, &mut events);
     names.append(&mut events.names);

@@ -11,11 +11,11 @@ mod published;
 mod supervision;
 
 use serde_json::{Value, json};
-use switchyard::builtin;
 use switchyard::clock::Time;
 use switchyard::scenario::Scenario;
 use switchyard::trace::{ResilienceEvent, Trace};
 use switchyard::world::World;
+use switchyard_api::builtin;
 
 fn parse_scenario(text: &str) -> Scenario {
     Scenario::parse(&format!("version: 1\n{text}")).unwrap_or_else(|error| panic!("{error}"))

@@ -6,8 +6,8 @@
 #![cfg(feature = "schema")]
 
 use serde_json::{Value, json};
-use switchyard::builtin::ALL_SCENARIOS;
-use switchyard::scenario::{RunConfig, Scenario, schema};
+use switchyard::builtin::SCENARIOS;
+use switchyard::scenario::{Scenario, schema};
 
 /// Validates `value`, located at `path`, against `schema`. Returns the first mismatch as an error.
 fn check(root: &Value, schema: &Value, value: &Value, path: &str) -> Result<(), String> {
@@ -116,8 +116,8 @@ fn has_type(value: &Value, kind: &Value) -> bool {
 #[test]
 fn schema_accepts_every_builtin_scenario() {
     let schema = schema();
-    for (key, text) in ALL_SCENARIOS {
-        let json = serde_json::to_value(RunConfig::parse(text).expect("the scenario is valid"))
+    for (key, text) in SCENARIOS {
+        let json = serde_json::to_value(Scenario::parse(text).expect("the scenario is valid"))
             .expect("plain data");
         assert_eq!(check(&schema, &schema, &json, ""), Ok(()), "{key}");
     }

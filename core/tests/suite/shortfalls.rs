@@ -3,13 +3,13 @@
 
 #![cfg(not(target_arch = "wasm32"))]
 
-use switchyard::builtin;
-use switchyard::export;
-use switchyard::race::{
+use switchyard::scenario::Scenario;
+use switchyard_api::builtin;
+use switchyard_api::export;
+use switchyard_api::race::{
     RACE_METRICS, Race, Setting, Sweep, Table, TurnaroundStatistic, WorkCounts,
     frontier_without_shortfalls, parse_setting, shortfalls,
 };
-use switchyard::scenario::Scenario;
 
 /// A scenario with two long tasks and a short one. The task of a lost worker never completes.
 const THREE_TASKS: &str =
@@ -22,7 +22,7 @@ fn settings(lanes: &[&str]) -> Vec<Setting> {
 }
 
 fn race(scenario: &Scenario, lanes: &[&str]) -> Table {
-    Race::new(scenario, &settings(lanes), 1).unwrap().run_to_end(&|_| ()).unwrap()
+    Race::from_config(scenario, &settings(lanes), 1).unwrap().run_to_end(&|_| ()).unwrap()
 }
 
 fn is_best_by_lane(table: &Table, key: &str) -> Vec<bool> {
@@ -209,7 +209,7 @@ fn setting_that_rejects_tasks_loses_a_sweep_and_its_shortfall_is_stored() {
 fn a_lane_without_a_value_under_some_seeds_is_not_best() {
     let text = "{version: 1, until: 1000s, nodes: [{}], workload: [{arrivals: {deterministic: {every: 1ms}},
         limit: 1, service: {hyperexponential: {p: 0.5, mean1: 1ms, mean2: 100s}}}]}";
-    let race = Race::new(
+    let race = Race::from_config(
         &Scenario::parse(text).unwrap(),
         &settings(&["nodes.0.speed=1", "nodes.0.speed=0.001"]),
         40,

@@ -8,9 +8,9 @@ use serde::Deserialize;
 use serde::de::DeserializeOwned;
 use std::collections::BTreeMap;
 use std::fs;
-use switchyard::exercise::{Assignment, CODE_EXERCISES, EXERCISES, Exercise, Judge};
 use switchyard::scenario::{Step, from_text};
 use switchyard::script::Script;
+use switchyard_api::exercise::{Assignment, CODE_EXERCISES, EXERCISES, Exercise, Judge};
 use switchyard_support::scope::quick_or_full;
 
 #[derive(Deserialize)]

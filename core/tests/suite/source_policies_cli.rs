@@ -6,10 +6,10 @@
 use super::store_cli::TestFolder;
 use serde_json::{Value, json};
 use switchyard::policy::Family;
-use switchyard::scenario::RunConfig;
-use switchyard::subject::PictureKind;
+use switchyard::scenario::Scenario;
 use switchyard::{admit::Admit, balance::Balance, guard::Guard, queue::Queue, retry::Retry};
 use switchyard_api::scenario::model::{Model, PolicyKey};
+use switchyard_api::subject::PictureKind;
 use switchyard_support::Edited as _;
 
 const MIXED: &str = "{version: 1, until: 2s, nodes: [{count: 2}], workload: [
@@ -45,8 +45,8 @@ fn values(key: PolicyKey) -> Vec<&'static str> {
 
 /// Returns the kind of picture and the output in each format that records policies.
 fn outputs(folder: &TestFolder, text: &str, key: PolicyKey) -> Vec<String> {
-    let config = RunConfig::parse(text).unwrap();
-    let mut outputs = vec![PictureKind::from_model(&Model::new(&config)).key().to_owned()];
+    let scenario = Scenario::parse(text).unwrap();
+    let mut outputs = vec![PictureKind::from_model(&Model::new(&scenario)).key().to_owned()];
     folder.write("s.yaml", text);
     for format in ["text", "json", "csv", "openmetrics", "otlp"] {
         let output = folder.run_ok(&format!("run s.yaml --start 0 --format {format}"));

@@ -5,9 +5,9 @@
 
 use crate::store_cli::TestFolder;
 use std::fs;
-use switchyard::builtin;
 use switchyard::clock::Time;
-use switchyard::scenario::{RunConfig, Scenario};
+use switchyard::scenario::Scenario;
+use switchyard_api::builtin;
 use switchyard_database::{DatabaseContents, ReadFailure, ReplayOutcome, RunState, save_run};
 use switchyard_support::Edited as _;
 
@@ -99,14 +99,14 @@ fn database_saved_by_the_page_matches_the_cli_and_accepts_more_runs() {
 
 #[test]
 fn run_saved_midway_is_stored_as_stopped() {
-    let scenario = RunConfig::parse_with(EVENTFUL_SCENARIO, &[("context_switch", "10ms")]).unwrap();
+    let scenario = Scenario::parse_with(EVENTFUL_SCENARIO, &[("context_switch", "10ms")]).unwrap();
     let run = &DatabaseContents::read(&save_run("page", &scenario, Time(4_000_000)).unwrap(), &[])
         .unwrap()
         .runs[&1];
     assert_eq!(run.state, RunState::Stopped);
     assert_eq!(run.reached, Time(4_000_000));
     assert_eq!(run.expectations.len(), 0);
-    assert_eq!(run.replay(&RunConfig::parse(&run.scenario).unwrap()), ReplayOutcome::Same);
+    assert_eq!(run.replay(&Scenario::parse(&run.scenario).unwrap()), ReplayOutcome::Same);
 }
 
 #[test]
@@ -119,7 +119,7 @@ fn stored_run_is_listed_and_a_divergent_replay_is_detected() {
     assert_eq!(&*run.seed, "18446744073709551615");
     assert_eq!(run.state, RunState::Finished);
     assert_eq!(run.expectations, [("tally.completed".to_owned(), false)]);
-    let scenario = RunConfig::parse(&run.scenario).unwrap();
+    let scenario = Scenario::parse(&run.scenario).unwrap();
     assert_eq!(run.replay(&scenario), ReplayOutcome::Same);
     for other in [("seed", "2"), ("until", "9s"), ("until", "7s")] {
         assert!(

@@ -13,7 +13,7 @@ use std::fs::{self, File};
 use std::path::{Path, PathBuf};
 use std::process::{Command, Stdio};
 use switchyard::link::RunLink;
-use switchyard::scenario::{RunConfig, Step, from_text};
+use switchyard::scenario::{Scenario, Step, from_text};
 
 /// The links and calls whose results a correction has changed, by name, with the reason.
 const CORRECTED: &[(&str, &str)] = &[("a plan", "waiting times count the open tasks")];
@@ -48,12 +48,12 @@ fn links_open_to_their_scenarios_and_inputs() {
         for StoredLink { name, link, branches } in read_rows(&release.join("links.json")) {
             let run = RunLink::decode(&link).unwrap_or_else(|error| panic!("{name}: {error}"));
             let file = read(&release.join(format!("scenarios/{name}.yaml")));
-            let config = RunConfig::parse(&file).unwrap_or_else(|error| panic!("{name}: {error}"));
-            assert_eq!(run.to_config().to_yaml(), config.to_yaml(), "{name}");
+            let scenario = Scenario::parse(&file).unwrap_or_else(|error| panic!("{name}: {error}"));
+            assert_eq!(run.to_scenario().to_yaml(), scenario.to_yaml(), "{name}");
 
             let Some(branches) = branches else { continue };
-            assert_eq!(run.link.tree.branches.len(), branches.len(), "{name}");
-            for (branch, inputs) in run.link.tree.branches.iter().zip(branches) {
+            assert_eq!(run.tree.branches.len(), branches.len(), "{name}");
+            for (branch, inputs) in run.tree.branches.iter().zip(branches) {
                 let inputs: Vec<Step> = from_text(&inputs.to_string()).unwrap();
                 assert_eq!(branch.inputs, inputs, "{name}");
             }
@@ -66,7 +66,7 @@ fn links_replay_to_their_fingerprints() {
     for release in releases() {
         for StoredLink { name, link, .. } in read_rows(&release.join("links.json")) {
             let run = RunLink::decode(&link).unwrap();
-            assert!(run.link.fingerprint.is_some(), "{name}");
+            assert!(run.fingerprint.is_some(), "{name}");
             let (_, divergence) = run.open().unwrap_or_else(|error| panic!("{name}: {error}"));
             assert_eq!(divergence.is_some(), is_corrected(&name), "{name}");
         }

@@ -7,7 +7,7 @@ use anyhow::{Result, ensure};
 use html5ever::tokenizer::{
     BufferQueue, Tag, TagKind, Token, TokenSink, TokenSinkResult, Tokenizer, states::RawKind,
 };
-use switchyard::{builtin, link};
+use switchyard_api::{builtin, link};
 
 /// HTML and SVG attributes that hold one URL.
 const URL_ATTRIBUTES: [&str; 9] =
@@ -184,7 +184,7 @@ impl FileLinks {
     /// Adds a figure's `scenario` attribute as a file link, unless it is a valid run link, a
     /// built-in name, a laboratory experiment or inline YAML.
     fn scan_scenario(&mut self, scenario: &str) {
-        let is_builtin_or_link = builtin::ALL_TITLES.iter().any(|(key, _)| *key == scenario)
+        let is_builtin_or_link = builtin::TITLES.iter().any(|(key, _)| *key == scenario)
             || link::RunLink::decode(scenario).is_ok();
         if !is_builtin_or_link
             && !switchyard::lab::LabInput::is_experiment(scenario)

@@ -8,7 +8,7 @@ use anyhow::{Result, bail, ensure};
 use fantoccini::key::Key;
 use serde_json::json;
 use std::f64::consts::TAU;
-use switchyard::exercise::{self, LEVELS};
+use switchyard_api::exercise::{self, LEVELS};
 
 /// The turns that solve each level: a button of a node's card, a gesture, or another button.
 const SOLUTIONS: [&str; 10] = [

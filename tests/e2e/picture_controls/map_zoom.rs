@@ -6,7 +6,7 @@ use anyhow::{Context, Result};
 use fantoccini::key::Key;
 use serde_json::json;
 use switchyard::clock::Time;
-use switchyard::{builtin, cost, link};
+use switchyard_api::{builtin, cost, link};
 
 const WORKER_COUNT: u16 = 300;
 /// The bit of the Ctrl key in the modifiers of a DevTools event.

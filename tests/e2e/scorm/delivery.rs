@@ -6,7 +6,7 @@
 
 use anyhow::{Context, Result, ensure};
 use serde_json::json;
-use switchyard::exercise;
+use switchyard_api::exercise;
 
 use super::moodle::{Moodle, Network, with_moodle};
 use super::{

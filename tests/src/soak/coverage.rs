@@ -1,9 +1,9 @@
 //! Coverage goals of the soak test: hard cases of the scheduler, and every reason that a consensus
 //! protocol can record for a decision.
 
-use switchyard::consensus::raft::{self, FollowReason, VoteRule, Why};
-use switchyard::consensus::{Reason as _, profile};
 use switchyard::trace::{DecisionCandidate, Event, EventKind, Sink};
+use switchyard_api::consensus::raft::{self, FollowReason, VoteRule, Why};
+use switchyard_api::consensus::{Reason as _, profile};
 
 const STALE_ORDER_REFUSED: &str = "an order of a deposed leader refused by a worker";
 const STALE_REPORT_REFUSED: &str = "a report of an outdated attempt refused";

@@ -17,7 +17,7 @@ mod tiers;
 use super::{Report, run_and_report};
 use setup::Setup;
 use std::ops::Range;
-use switchyard::scenario::{RunConfig, Scenario, ScenarioError};
+use switchyard::scenario::{Scenario, ScenarioError};
 
 /// The suite's name on the `soak` command line.
 pub const NAME: &str = "laws";
@@ -73,14 +73,14 @@ pub fn run_all(seeds: Range<u64>, on_seed_done: impl Fn() + Sync) -> Report {
     report
 }
 
-fn parse_with_overrides(text: &str, overrides: &[Overrides]) -> Result<RunConfig, ScenarioError> {
+fn parse_with_overrides(text: &str, overrides: &[Overrides]) -> Result<Scenario, ScenarioError> {
     let texts: Vec<_> = overrides
         .iter()
         .flatten()
         .map(|(path, value)| (path.as_str(), value.to_string()))
         .collect();
     let sets: Vec<_> = texts.iter().map(|(path, value)| (*path, value.as_str())).collect();
-    RunConfig::parse_with(text, &sets)
+    Scenario::parse_with(text, &sets)
 }
 
 /// Checks that two amounts agree, allowing for the rounding of times to microseconds.

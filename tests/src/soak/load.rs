@@ -5,7 +5,7 @@ use super::{TASKS, Trial};
 use switchyard::consensus::ControlPolicy;
 use switchyard::rng::Rng;
 use switchyard::scenario::{Input, Scenario};
-use switchyard::swarm;
+use switchyard_api::swarm;
 
 /// Generates the scenario for `seed`. `trial` selects the consensus protocol under test.
 pub(super) fn scenario(trial: Trial, seed: u64) -> Scenario {

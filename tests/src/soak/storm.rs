@@ -3,9 +3,9 @@
 use super::Trial;
 use switchyard::clock::{Duration, Time};
 use switchyard::consensus::ControlPolicy;
-use switchyard::lab::storm::{FaultStorm, LOG_SAFETY_FAULTS};
 use switchyard::rng::Rng;
 use switchyard::scenario::Scenario;
+use switchyard_laboratory::{storm::FaultStorm, storm::LOG_SAFETY_FAULTS};
 
 /// The number of random faults and writes that are generated for one run.
 const TURNS: usize = 40;

@@ -7,7 +7,7 @@ use serde_json::{Value, json};
 use std::hash::{DefaultHasher, Hash, Hasher};
 use std::mem::discriminant;
 use switchyard::clock::Time;
-use switchyard::scenario::RunConfig;
+use switchyard::scenario::Scenario;
 use switchyard::trace::{DecisionCandidate, Event, EventKind, Sink};
 use switchyard::world::World;
 
@@ -29,8 +29,8 @@ impl Sink for Behaviour {
 
 /// Runs `config` and returns a hash of the times and kinds of its events, its metrics, and the
 /// nodes of its containers.
-pub fn behaviour_hash(config: &RunConfig) -> Result<u64, String> {
-    let mut world = World::from_config(config).map_err(|problem| problem.to_string())?;
+pub fn behaviour_hash(scenario: &Scenario) -> Result<u64, String> {
+    let mut world = World::new(scenario).map_err(|problem| problem.to_string())?;
     let mut behaviour = Behaviour::default();
     if !world.run_with_step_limit(Time::NEVER, STEPS_MAX, &mut behaviour) {
         return Err("the run is too long".to_owned());

@@ -5,7 +5,7 @@
 //! built-in scenario is recognised by its title.
 
 use super::Lang;
-use switchyard_api::builtin::ALL_TITLES;
+use switchyard_api::builtin::TITLES;
 
 /// Pairs of a class name in a scenario and its Chinese translation.
 const TRANSLATIONS: &[(&str, &str)] = &[
@@ -90,8 +90,8 @@ pub fn class_name<'a>(lang: Lang, title: &str, name: &'a str) -> &'a str {
 }
 
 fn chinese(title: &str, name: &str) -> Option<&'static str> {
-    let is_translatable = GENERIC.contains(&name)
-        || ALL_TITLES.iter().any(|(_, builtin_title)| *builtin_title == title);
+    let is_translatable =
+        GENERIC.contains(&name) || TITLES.iter().any(|(_, builtin_title)| *builtin_title == title);
     TRANSLATIONS
         .iter()
         .find(|(english, _)| is_translatable && *english == name)
@@ -105,8 +105,8 @@ mod tests {
 
     #[test]
     fn every_built_in_class_has_a_chinese_name() {
-        for (key, _) in builtin::ALL_SCENARIOS {
-            let scenario = builtin::config(key).unwrap().scenario;
+        for (key, _) in builtin::SCENARIOS {
+            let scenario = builtin::scenario(key).unwrap();
             let batch_names = scenario.batch.iter().flat_map(|batch| {
                 let names = batch
                     .jobs
@@ -130,7 +130,7 @@ mod tests {
     #[test]
     fn the_names_of_other_scenarios_stay_as_they_were_written() {
         assert_eq!(class_name(Lang::Zh, "Mine", "batch"), "batch");
-        let title = ALL_TITLES[0].1;
+        let title = TITLES[0].1;
         assert_eq!(
             [Lang::En, Lang::Zh].map(|lang| class_name(lang, title, "batch")),
             ["batch", "批处理"]

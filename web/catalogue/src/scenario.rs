@@ -30,7 +30,7 @@ mod faults;
 mod tests;
 
 use crate::{Lang, Text, pseudo_locale};
-use switchyard_api::builtin::ALL_TITLES;
+use switchyard_api::builtin::TITLES;
 use switchyard_api::program;
 
 /// The texts of one built-in scenario.
@@ -111,8 +111,8 @@ fn find_entry(key: &str) -> Option<(Text, &'static Entry)> {
 
 /// The key and Chinese title of each scenario. They are extracted at compile time, so that the
 /// background worker, which only needs titles, does not contain the summaries and headlines.
-static CHINESE_TITLES: [(&str, &str); ALL_TITLES.len()] = {
-    let mut titles = [("", ""); ALL_TITLES.len()];
+static CHINESE_TITLES: [(&str, &str); TITLES.len()] = {
+    let mut titles = [("", ""); TITLES.len()];
     let mut row = 0;
     let mut groups = GROUPS;
     while let &[(_, mut entries), ref later_groups @ ..] = groups {

@@ -3,7 +3,7 @@
 
 use crate::contents::{RunState, StoredRun};
 use switchyard_api::clock::Time;
-use switchyard_api::scenario::RunConfig;
+use switchyard_api::scenario::Scenario;
 use switchyard_api::trace::{DecisionCandidate, Event, Fingerprint, Sink};
 use switchyard_api::world::World;
 
@@ -28,11 +28,11 @@ pub enum ReplayOutcome {
 
 impl StoredRun {
     /// Simulates `config` for as many events as the stored run has, and compares the fingerprints.
-    pub fn replay(&self, config: &RunConfig) -> ReplayOutcome {
+    pub fn replay(&self, scenario: &Scenario) -> ReplayOutcome {
         if self.events > EVENTS_MAX {
             return ReplayOutcome::Skipped;
         }
-        let Ok(mut world) = World::from_config(config) else { return ReplayOutcome::Skipped };
+        let Ok(mut world) = World::new(scenario) else { return ReplayOutcome::Skipped };
         // Request one extra event from a finished run, to check that none follows.
         let remaining = self.events + u64::from(self.state == RunState::Finished);
         let mut prefix = PrefixFingerprint { remaining, fingerprint: Fingerprint::default() };

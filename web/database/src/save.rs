@@ -8,7 +8,7 @@ use switchyard_api::export::database::{
 use switchyard_api::export::document::{Document, ReportProvenance};
 use switchyard_api::export::{Report, summary};
 use switchyard_api::scenario::model::Model;
-use switchyard_api::scenario::{Problem, RunConfig};
+use switchyard_api::scenario::{Problem, Scenario};
 use switchyard_api::trace::Fingerprint;
 use switchyard_api::world::World;
 
@@ -32,9 +32,8 @@ pub enum SaveFailure {
 ///
 /// # Errors
 /// See [`SaveFailure`].
-pub fn save_run(source: &str, config: &RunConfig, at: Time) -> Result<Vec<u8>, SaveFailure> {
-    let scenario = &config.scenario;
-    let mut world = World::from_config(config).map_err(SaveFailure::Scenario)?;
+pub fn save_run(source: &str, scenario: &Scenario, at: Time) -> Result<Vec<u8>, SaveFailure> {
+    let mut world = World::new(scenario).map_err(SaveFailure::Scenario)?;
     // Find out first whether the run ends by `at`. If so, its metrics must cover its actual length
     // instead of the time up to `at`.
     let mut probe = world.clone();
@@ -60,7 +59,7 @@ pub fn save_run(source: &str, config: &RunConfig, at: Time) -> Result<Vec<u8>, S
     }
     let view = world.view();
     let report = Report::new(scenario, &view, &world, fingerprint);
-    let model = Model::new(config);
+    let model = Model::new(scenario);
     let provenance = ReportProvenance::from_model(source, Vec::new(), Some(&model));
     let progress = world.progress();
     let layers = world.layers();
@@ -70,7 +69,7 @@ pub fn save_run(source: &str, config: &RunConfig, at: Time) -> Result<Vec<u8>, S
         provenance.footer_line(source)
     );
     // Warnings about the scenario, and about scripted steps that could not be taken.
-    let notes = world.append_run_notes(config.notes());
+    let notes = world.append_run_notes(scenario.notes());
     let json = Document::new(&report, &view, &provenance, is_stopped_early)
         .with_progress(&progress)
         .with_layers(&layers)
@@ -78,9 +77,7 @@ pub fn save_run(source: &str, config: &RunConfig, at: Time) -> Result<Vec<u8>, S
         .to_json();
     let end = RunResults { report: &report, text, json, is_early: is_stopped_early };
     let run_status = recorder.finish(&world, fingerprint, &end);
-    // The `additions` are the scenario keys added after the first release.
-    build_database(&[&run_inputs.batch_with(&config.additions, &run_status), &recorder.batch])
-        .ok_or(SaveFailure::TooLong)
+    build_database(&[&run_inputs.batch(&run_status), &recorder.batch]).ok_or(SaveFailure::TooLong)
 }
 
 /// Builds a database with the full schema and with `batches` as the rows of run 1.

@@ -149,7 +149,7 @@ impl Featured {
         let Self { key, question: [english, chinese], draw } = *self;
         // An earlier drawing may have rewound the run.
         run.seek(run.until());
-        let title = scenario_title(lang, key).unwrap_or(run.model().title()).to_owned();
+        let title = scenario_title(lang, key).unwrap_or(&run.model().title).to_owned();
         let picture = miniature(|svg| draw(svg, run, lang)).context(key)?;
         Ok(Card { key, question: lang.pick(english, chinese), title, picture })
     }

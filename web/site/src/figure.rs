@@ -100,9 +100,9 @@ pub fn export_figure(options: &Options) -> Result<()> {
         writeln!(io::stderr(), "note: {note}")?;
     }
 
-    let mut run_link = link::RunLink::from_config(loaded.config);
+    let mut run_link = link::RunLink::from_scenario(loaded.scenario);
     // A link stores the run's inputs as a tree of alternative histories.
-    run_link.link.tree = BranchTree::single_branch(loaded.inputs);
+    run_link.tree = BranchTree::single_branch(loaded.inputs);
     let (session, _) = run_link.open().with_context(|| options.source.clone())?;
     let at = match options.at.or(loaded.at) {
         Some(at) => at,
@@ -172,7 +172,7 @@ fn standalone_page(
     let title = still::title(&player.frame(), request.lang);
     let session = player.session().borrow();
     let builtin_key =
-        if session.inputs().is_empty() { builtin::key_of_config(session.config()) } else { None };
+        if session.inputs().is_empty() { builtin::key_of(session.scenario()) } else { None };
     let hash = session.fingerprint().value();
     let scenario = match builtin_key {
         Some(key) => key.to_owned(),

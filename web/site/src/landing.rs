@@ -39,7 +39,7 @@ pub fn build(out: &Path, featured: &FeaturedCards) -> Result<()> {
 fn body(lang: Lang, folder: &str, featured: &FeaturedCards) -> Result<String> {
     let gallery_link = format!(
         "<a href=\"[[root]]scenarios/{folder}/index.html#featured\">{}</a>",
-        lang.translate_with(Text::ChooserGallery, &[&builtin::ALL_SCENARIOS.len().to_string()]),
+        lang.translate_with(Text::ChooserGallery, &[&builtin::SCENARIOS.len().to_string()]),
     );
     Ok(book::read_static(&format!("landing/{folder}.html"))?
         .replace("[[hero]]", &hero::html(lang)?)
@@ -55,7 +55,7 @@ fn race_transcript() -> Result<String> {
     let scenario = builtin::scenario(SCENARIO).context("a built-in scenario")?;
     let settings =
         parse_axis(POLICIES).and_then(|axis| combine_axes(&[axis])).map_err(Error::msg)?;
-    let table = Race::new(&scenario, &settings, 1)?.run_to_end(&|_| {})?;
+    let table = Race::from_config(&scenario, &settings, 1)?.run_to_end(&|_| {})?;
     let output = export::race::text(&scenario, &table);
     let mut transcript = format!("$ switchyard race {SCENARIO} --policy {POLICIES}");
     // The heading is the first indented line.

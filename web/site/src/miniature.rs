@@ -14,7 +14,7 @@ pub mod tools;
 use anyhow::{Context as _, Result};
 use switchyard_api::builtin;
 use switchyard_api::clock::Time;
-use switchyard_api::scenario::RunConfig;
+use switchyard_api::scenario::Scenario;
 use switchyard_api::session::Session;
 use switchyard_api::trace::EventKind;
 use switchyard_diagram::svg::{
@@ -62,11 +62,11 @@ pub fn inline_svg(mut svg: SvgBuilder, [width, height]: [f64; 2]) -> String {
 
 /// Runs the built-in scenario `key` to its end.
 pub fn run_builtin(key: &str) -> Result<Session> {
-    run_to_end(builtin::config(key).with_context(|| format!("there is no scenario {key}"))?)
+    run_to_end(builtin::scenario(key).with_context(|| format!("there is no scenario {key}"))?)
 }
 
-fn run_to_end(config: RunConfig) -> Result<Session> {
-    let mut run = Session::from_config(config)?;
+fn run_to_end(scenario: Scenario) -> Result<Session> {
+    let mut run = Session::new(scenario)?;
     run.seek(run.until());
     Ok(run)
 }

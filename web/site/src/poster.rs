@@ -59,7 +59,7 @@ pub fn write_all(folder: &Path, lang: Lang) -> Result<()> {
 
 /// Returns a player of the sandbox, at the time at which the playground opens.
 pub fn open_sandbox() -> Result<Player> {
-    Player::new(builtin::config(OPENING_KEY).context("a built-in scenario")?).map_err(Error::msg)
+    Player::new(builtin::scenario(OPENING_KEY).context("a built-in scenario")?).map_err(Error::msg)
 }
 
 /// Returns the shapes of `frame` and the size of their canvas.

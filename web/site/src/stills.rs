@@ -22,9 +22,10 @@ pub fn build(folder: &Path) -> Result<()> {
     fs::create_dir_all(folder).with_context(|| format!("{} cannot be made", folder.display()))?;
     // An image cannot use the font of its page, nor load a file.
     let ending_with_font = format!("<style>{}</style></svg>", book::read_static("font/font.css")?);
-    for (key, _) in builtin::ALL_SCENARIOS {
-        let config = builtin::config(key).with_context(|| format!("there is no {key}"))?;
-        let mut player = Player::new(config).map_err(|error| anyhow::anyhow!("{key}: {error}"))?;
+    for (key, _) in builtin::SCENARIOS {
+        let scenario = builtin::scenario(key).with_context(|| format!("there is no {key}"))?;
+        let mut player =
+            Player::new(scenario).map_err(|error| anyhow::anyhow!("{key}: {error}"))?;
         let until = player.session().borrow().until();
         let at = Time(until.0 / 2).min(LATEST_STILL_TIME);
         let has_picture = player.frame().picture_kind != PictureKind::Cluster;

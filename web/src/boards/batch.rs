@@ -54,7 +54,7 @@ fn key_metrics(scene: &Scene, view: &BatchView) -> Vec<(&'static str, Text, Stri
         metrics.push(("batch-preempted", Text::BatchPreempted, view.preempted.to_string()));
     }
     let session = scene.frame.session();
-    let Some(spec) = session.model().batch() else { return metrics };
+    let Some(spec) = &session.model().batch else { return metrics };
     if spec.speculate {
         metrics.push((
             "batch-copies",
@@ -101,7 +101,7 @@ fn job_row(scene: &Scene, job: &BatchJobView) -> Html {
 
 /// Returns `name` in the UI language. Only built-in scenarios have translated names.
 fn localised_name(scene: &Scene, name: &str) -> String {
-    text::class_name(scene.ui.lang, scene.frame.session().model().title(), name).to_owned()
+    text::class_name(scene.ui.lang, &scene.frame.session().model().title, name).to_owned()
 }
 
 fn stage_progress_bar(scene: &Scene, stage: &BatchStageView, is_named: bool, held: u32) -> Html {

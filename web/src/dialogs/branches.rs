@@ -332,7 +332,7 @@ mod tests {
 
     #[test]
     fn fork_time_is_the_first_differing_input_or_the_fork() {
-        let mut session = Session::from_config(library::builtin_config(0).unwrap()).unwrap();
+        let mut session = Session::new(library::builtin_scenario(0).unwrap()).unwrap();
         session.seek(Time(9_000_000));
         session.seek(Time(3_000_000));
         session.apply_input(Input::Crash("w1".to_owned())).unwrap();

@@ -7,7 +7,7 @@ use crate::widgets::code::{CodeField, LineMark, Subject};
 use crate::widgets::field_link::field_link;
 use crate::widgets::notes;
 use std::rc::Rc;
-use switchyard_api::scenario::RunConfig;
+use switchyard_api::scenario::Scenario;
 use switchyard_view::caret::field_at;
 use switchyard_view::library::{self, describe_error};
 use switchyard_view::text::Text;
@@ -48,13 +48,13 @@ impl Component for ScenarioEditor {
         wasm_bindgen_futures::spawn_local(switchyard_script_loader::preload());
         let session = cx.props().frame.session();
         let original = if session.inputs().is_empty() {
-            session.config().to_yaml()
+            session.scenario().to_yaml()
         } else {
-            session.to_config().to_yaml()
+            session.to_scenario().to_yaml()
         };
         let ui = &cx.props().ui;
         let draft =
-            Draft::read(&ui.storage, DraftId::scenario(session.config(), &ui.lasting_student));
+            Draft::read(&ui.storage, DraftId::scenario(session.scenario(), &ui.lasting_student));
         Self {
             text: draft.text().map_or(&*original, |text| text).to_owned(),
             original,
@@ -106,7 +106,7 @@ impl Component for ScenarioEditor {
         let scene = cx.props();
         let parsed = library::parse(&self.text);
         // Notes warn of settings that have no effect or are probably mistakes.
-        let notes = parsed.as_ref().map(RunConfig::notes).unwrap_or_default();
+        let notes = parsed.as_ref().map(Scenario::notes).unwrap_or_default();
         let error = parsed.err();
         let bad_line = error.as_ref().and_then(|error| error.position).map(|(line, _)| line);
 

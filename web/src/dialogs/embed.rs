@@ -203,7 +203,7 @@ impl Component for EmbedDialog {
             link_at_now,
             link_at_start,
             builtin_key: if session.inputs().is_empty() && embedded_story.is_none() {
-                builtin::key_of_config(session.config())
+                builtin::key_of(session.scenario())
             } else {
                 None
             },

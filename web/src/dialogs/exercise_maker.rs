@@ -216,7 +216,7 @@ impl ExerciseMaker {
 
         // The role that already has a script comes first, because the first role is the default.
         if let Some(index) = roles.iter().position(|role| {
-            Some(*role) == scenario.as_ref().and_then(|it| scripted_role(&Model::from_scenario(it)))
+            Some(*role) == scenario.as_ref().and_then(|it| scripted_role(&Model::new(it)))
         }) {
             roles[..=index].rotate_right(1);
         }
@@ -276,7 +276,7 @@ impl ExerciseMaker {
         if let Ok((assignment, _)) = &self.build_result
             && let Some(brief) = assignment.brief()
         {
-            let check = DesignCheck::new(assignment.config(), brief.seeds());
+            let check = DesignCheck::new(assignment.scenario().clone(), brief.seeds());
             self.check = Some((check, next_slice(cx)));
         }
     }

@@ -40,7 +40,7 @@ pub fn card(scene: &Scene, seq: Seq) -> Html {
         ),
         (EventKind::Protocol { .. }, None) => {
             let source =
-                session.model().control().as_ref().map_or("", |control| control.entry().source);
+                session.model().control.as_ref().map_or("", |control| control.entry().source);
             (RuleText { name: "", source, score_kind: None }, String::new(), Vec::new())
         }
         (EventKind::Resilience(incident), None) => {

@@ -48,7 +48,7 @@ pub fn policy_section(scene: &Scene) -> Html {
                 { editor_button(scene, Role::Place, "write") }
             }
             <PolicyChooser family={PolicyFamily::Predict} policy={view.predict_policy.clone()} {lang} emit={emit.clone()} />
-            if scene.frame.session().model().written_scenario().has_decisions_for(Role::Autoscaler) {
+            if scene.frame.session().model().has_decisions_for(Role::Autoscaler) {
                 <div class="field"><span>{ scene.translate(Text::ScriptAutoscaler) }</span>{ editor_button_if_applicable(scene, Role::Autoscaler) }</div>
             }
             <p class="soft">{ scene.translate(binding) }</p>
@@ -64,7 +64,7 @@ pub fn policy_section(scene: &Scene) -> Html {
 /// Renders the button that opens the script editor for `role` (a kind of policy), if the role has
 /// an effect in this run.
 pub(super) fn editor_button_if_applicable(scene: &Scene, role: Role) -> Html {
-    html! { if scene.frame.session().model().written_scenario().has_decisions_for(role) { { editor_button(scene, role, "write") } } }
+    html! { if scene.frame.session().model().has_decisions_for(role) { { editor_button(scene, role, "write") } } }
 }
 
 /// The selectable policies of a family, and the functions that turn a choice into an `Input` to the

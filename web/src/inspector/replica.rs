@@ -44,7 +44,7 @@ pub(super) fn replica(scene: &Scene, id: ReplicaId) -> Html {
         .frame
         .session()
         .model()
-        .control()
+        .control
         .as_ref()
         .and_then(ControlPolicy::abilities)
         .unwrap_or_default();

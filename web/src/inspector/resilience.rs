@@ -41,7 +41,7 @@ pub fn section(scene: &Scene) -> Html {
             <summary><h3>{ scene.translate(Text::Resilience) }</h3></summary>
             { resilience::styles() }
             { editor_button_if_applicable(scene, Role::Retry) }
-            { form.render_controls(view.map_or(&session.model().main_policies(), |view| &view.policies), session.model().redundancy().is_some()) }
+            { form.render_controls(view.map_or(&session.model().main_policies(), |view| &view.policies), session.model().redundancy.is_some()) }
             { rate }
         </details>
     }

@@ -8,7 +8,7 @@ use gloo_timers::callback::Timeout;
 use switchyard_api::builtin::default_scenario;
 use switchyard_api::clock::{Duration, MICROS_PER_SECOND, Time};
 use switchyard_api::cost::{self, MessageCost};
-use switchyard_api::scenario::RunConfig;
+use switchyard_api::scenario::Scenario;
 use switchyard_diagram::svg::{Colour, Style};
 use switchyard_view::chart::line::{LineChart, Series};
 use switchyard_view::numbers::format_rate;
@@ -42,7 +42,7 @@ pub(super) enum Msg {
 /// measured between renders, smallest first.
 pub(super) struct Scale {
     open: bool,
-    config: RunConfig,
+    scenario: Scenario,
     costs: Vec<MessageCost>,
     measure_timer: Option<Timeout>,
 }
@@ -55,7 +55,7 @@ impl Component for Scale {
         let _ = cx;
         Self {
             open: false,
-            config: default_scenario().into(),
+            scenario: default_scenario().into(),
             costs: Vec::new(),
             measure_timer: None,
         }
@@ -68,8 +68,8 @@ impl Component for Scale {
             return true;
         }
         let next_size = WORKER_COUNTS.get(self.costs.len());
-        let Some(Ok(cost)) = next_size
-            .map(|size| cost::measure_config(&self.config, *size, COUNT_START, COUNT_DURATION))
+        let Some(Ok(cost)) =
+            next_size.map(|size| cost::measure(&self.scenario, *size, COUNT_START, COUNT_DURATION))
         else {
             return false;
         };

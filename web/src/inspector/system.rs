@@ -34,7 +34,7 @@ pub(super) fn system(scene: &Scene) -> Html {
         .and_then(|index| library::builtins().nth(index))
         .map_or("", |(key, _)| key);
     let title = scenario_title(lang, key)
-        .map_or_else(|| scene.frame.session().model().title().to_owned(), str::to_owned);
+        .map_or_else(|| scene.frame.session().model().title.to_owned(), str::to_owned);
     let summary = full_scenario_summary(scene);
     let title = if title.is_empty() { scene.translate(Text::System).to_owned() } else { title };
     let summary =

@@ -46,8 +46,8 @@ pub fn open(opening: Opening, common: &mut Common) -> Opened {
 fn current_state(old: Option<&BriefState>, common: &Common) -> Option<BriefState> {
     let exercise = common.ui.exercise.as_ref()?;
     let design = exercise.design()?.clone();
-    let config = common.player.session().borrow().config().clone();
-    Some(BriefState::new(&exercise.assignment, design, config, old))
+    let scenario = common.player.session().borrow().scenario().clone();
+    Some(BriefState::new(&exercise.assignment, design, scenario, old))
 }
 
 impl Mode for Brief {
@@ -189,7 +189,7 @@ impl Brief {
         }
 
         self.check = None;
-        self.state = BriefState::new(&new.assignment, design.clone(), new.config(), None);
+        self.state = BriefState::new(&new.assignment, design.clone(), new.initial_scenario(), None);
         match self.show_design(design, common) {
             Ok(()) if has_passed => self.start_check(common),
             Ok(()) => {}
@@ -210,8 +210,8 @@ impl Brief {
     }
 
     fn show_design(&mut self, design: Design, common: &mut Common) -> Result<(), String> {
-        let config = self.state.rules().config(&design, self.state.seed());
-        common.rerun_design(config.map_err(|problem| problem.message)?)?;
+        let scenario = self.state.rules().scenario(&design, self.state.seed());
+        common.rerun_design(scenario.map_err(|problem| problem.message)?)?;
 
         let ui = common.ui_mut();
         if let Some(exercise) = &mut ui.exercise {
@@ -227,9 +227,9 @@ impl Brief {
         // A check ignores manual inputs, so a run that has any does not explain its result.
         if seed != self.state.seed() || !common.player.session().borrow().inputs().is_empty() {
             let at = common.player.target_time();
-            let mut config = common.player.session().borrow().config().clone();
-            config.scenario.seed = seed;
-            if let Err(error) = common.rerun_from_start(config, None) {
+            let mut scenario = common.player.session().borrow().scenario().clone();
+            scenario.seed = seed;
+            if let Err(error) = common.rerun_from_start(scenario, None) {
                 return common.show_error(Text::BriefCannotRun, error);
             }
             common.player.seek_gradually(at);
@@ -243,8 +243,8 @@ impl Brief {
         if !self.state.can_check() {
             return;
         }
-        let config = common.player.session().borrow().config().clone();
-        self.check = Some(DesignCheck::new(config, self.state.rules().seeds()));
+        let scenario = common.player.session().borrow().scenario().clone();
+        self.check = Some(DesignCheck::new(scenario, self.state.rules().seeds()));
         common.ask(Effect::StartTimer(Timer::Slice, 0));
 
         let design = self.state.design.clone();

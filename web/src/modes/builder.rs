@@ -38,7 +38,7 @@ pub fn open(opening: Opening, common: &mut Common) -> Opened {
     let token = match opening {
         Opening::Command(Command::OpenBuilder(template)) => {
             if let Some(template) = template.and_then(|index| TEMPLATES.get(index)) {
-                common.begin_scenario(Ok(template.config(common.translate(template.title))), "");
+                common.begin_scenario(Ok(template.scenario(common.translate(template.title))), "");
                 common.player.set_playing(!common.device.prefers_reduced_motion);
             }
             common.end_comparisons();
@@ -91,9 +91,9 @@ impl Mode for Builder {
             BuildRequest::ShowYaml(shows_yaml) => state.shows_yaml = shows_yaml,
             BuildRequest::Edit(edit) => self.edit_system(&edit, common),
             BuildRequest::Prepare(edit) => {
-                let config = common.player.session().borrow().to_config();
-                if let Ok(config) = edit.apply(config, &state.system) {
-                    common.player.prepare_design(config);
+                let scenario = common.player.session().borrow().to_scenario();
+                if let Ok(scenario) = edit.apply(scenario, &state.system) {
+                    common.player.prepare_design(scenario);
                 }
                 // This is no action of the user yet.
                 return Response::Unchanged;
@@ -199,10 +199,10 @@ impl Builder {
 
     fn edit_system(&mut self, edit: &Edit, common: &mut Common) {
         let system = Rc::clone(&self.state.system);
-        let config = common.player.session().borrow().to_config();
+        let scenario = common.player.session().borrow().to_scenario();
         let rerun = edit
-            .apply(config, &system)
-            .and_then(|config| common.rerun_design(config).map_err(OpenError::from));
+            .apply(scenario, &system)
+            .and_then(|scenario| common.rerun_design(scenario).map_err(OpenError::from));
         if let Err(error) = rerun {
             return self.show_refusal(edit.refusal(&error, &system, common.ui.lang), common);
         }
@@ -222,11 +222,11 @@ impl Builder {
         let Some((variable, goal)) = state.search_variable().zip(state.system.goal.clone()) else {
             return;
         };
-        let mut config = common.player.session().borrow().to_config();
-        if !late_fault_starts(&config).is_empty() {
+        let mut scenario = common.player.session().borrow().to_scenario();
+        if !late_fault_starts(&scenario).is_empty() {
             return;
         }
-        config.scenario.expect = [(goal.metric.clone(), goal.bounds())].into();
+        scenario.expect = [(goal.metric.clone(), goal.bounds())].into();
         let plan = MinimumSearchPlan {
             path: variable.path.clone(),
             start: variable.value,
@@ -236,7 +236,7 @@ impl Builder {
 
         self.state.search_variable_path = Some(plan.path.clone());
         self.state.search = Some(CapacitySearch { findings: Rc::default(), progress: Some(0.0) });
-        if let Some(earlier) = self.pool.replace(SearchPool::start(config, plan, common)) {
+        if let Some(earlier) = self.pool.replace(SearchPool::start(scenario, plan, common)) {
             earlier.stop(common);
         }
     }
@@ -266,7 +266,7 @@ impl Builder {
 /// Runs the previous design again. After an undo, that is not the one that another undo gives.
 fn revert_design(common: &mut Common) {
     let previous = common.frame.system().and_then(|system| system.previous.clone());
-    if previous.is_some_and(|run| common.rerun_design((*run.config).clone()).is_ok()) {
+    if previous.is_some_and(|run| common.rerun_design((*run.scenario).clone()).is_ok()) {
         common.mark_dirty();
     }
 }

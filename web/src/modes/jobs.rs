@@ -21,7 +21,7 @@ use state::{JobTable, RESUME_PERIODIC};
 use switchyard_api::clock::Time;
 use switchyard_api::export::tab_separated;
 use switchyard_api::jobs::periodic;
-use switchyard_api::scenario::RunConfig;
+use switchyard_api::scenario::Scenario;
 use switchyard_view::player::Player;
 use switchyard_view::text::Text;
 use yew::Html;
@@ -33,17 +33,18 @@ const PRACTICE_PARAM: &str = "practice";
 
 /// Opens the table that a command, the address or a link asks for.
 pub fn open(opening: Opening, common: &mut Common) -> Opened {
-    let config = || common.player.session().borrow().config().clone();
+    let scenario = || common.player.session().borrow().scenario().clone();
     let running_jobs = || {
         let settings = common.ui.table_settings.as_deref().unwrap_or_default();
-        let mut table = JobTable::from_config(&config(), settings, None)?;
+        let mut table = JobTable::from_scenario(&scenario(), settings, None)?;
         draft::complete(&mut table, &common.ui);
         Some(table)
     };
     let own_table = || running_jobs().or_else(|| draft::last_table(&common.ui));
     let table = match opening {
         Opening::Command(Command::OpenJobs) => {
-            let periodic = periodic::is_periodic_run(&config()).then(|| RESUME_PERIODIC.to_owned());
+            let periodic =
+                periodic::is_periodic_run(&scenario()).then(|| RESUME_PERIODIC.to_owned());
             JobTable { periodic, ..own_table().unwrap_or_else(JobTable::example) }
         }
         Opening::Address => match JobTable::from_fragment(&common.address.fragment) {
@@ -64,7 +65,7 @@ pub fn open(opening: Opening, common: &mut Common) -> Opened {
         Opening::Run(params) => {
             let practice = params.get(PRACTICE_PARAM).map(String::as_str);
             let settings = params.get(SETTINGS_PARAM);
-            let table = settings.and_then(|it| JobTable::from_config(&config(), it, practice));
+            let table = settings.and_then(|it| JobTable::from_scenario(&scenario(), it, practice));
             let Some(mut table) = table else { return Opened::No };
             draft::complete(&mut table, &common.ui);
             return Opened::mode(table);
@@ -74,8 +75,8 @@ pub fn open(opening: Opening, common: &mut Common) -> Opened {
 
     // Periodic tasks bring their own run once their script has loaded. A draft may have no job yet.
     let has_jobs = !table.job_set().0.jobs.is_empty();
-    let config = if has_jobs { table.config() } else { JobTable::example().config() };
-    if let Some(player) = finished_run(config) {
+    let scenario = if has_jobs { table.scenario() } else { JobTable::example().scenario() };
+    if let Some(player) = finished_run(scenario) {
         // A player cannot be refused.
         let _ = common.replace_run(player.into());
     }
@@ -89,8 +90,8 @@ pub fn open(opening: Opening, common: &mut Common) -> Opened {
 }
 
 /// Returns a player that is paused at the end of `config`.
-fn finished_run(config: RunConfig) -> Option<Player> {
-    let mut player = Player::new(config).ok()?;
+fn finished_run(scenario: Scenario) -> Option<Player> {
+    let mut player = Player::new(scenario).ok()?;
     player.set_playing(false);
     player.seek(Time::NEVER);
     Some(player)
@@ -137,7 +138,7 @@ impl Mode for JobTable {
                 let address = format!("periodic&paste={}", address::encode(&text));
                 self.edit(JobsRequest::SetPeriodic(Some(address)), common);
             }
-            JobsRequest::RunPeriodic(plan) => show_run(periodic::config(&plan), common),
+            JobsRequest::RunPeriodic(plan) => show_run(periodic::scenario(&plan), common),
             JobsRequest::AcceptPasted => {
                 self.pasted = None;
                 // The focused button is gone.
@@ -233,7 +234,7 @@ impl JobTable {
     fn show(&self, common: &mut Common) {
         // An empty table leaves the run unchanged.
         if self.periodic.is_none() && !self.job_set().0.jobs.is_empty() {
-            show_run(self.config(), common);
+            show_run(self.scenario(), common);
         }
         common.end_race();
         let ui = common.ui_mut();
@@ -276,8 +277,8 @@ impl JobTable {
 }
 
 /// Makes the schedule of `config` the page's run, as a new version of the same table.
-fn show_run(config: RunConfig, common: &mut Common) {
-    if let Some(player) = finished_run(config) {
+fn show_run(scenario: Scenario, common: &mut Common) {
+    if let Some(player) = finished_run(scenario) {
         common.player.replace(player);
         common.note_revision();
     }

@@ -16,7 +16,7 @@ use std::rc::Rc;
 use switchyard_api::clock::Time;
 use switchyard_api::interpreter::script_error;
 use switchyard_api::link;
-use switchyard_api::scenario::RunConfig;
+use switchyard_api::scenario::Scenario;
 use switchyard_api::script::{Role, Script, ScriptError, compile_and_list_params};
 use switchyard_text::Message;
 use switchyard_view::script::{compile, infer_role, sample_scenario, trial_run_error};
@@ -40,9 +40,8 @@ pub fn open(opening: Opening, common: &mut Common) -> Opened {
         // A figure shows only the run of a script.
         Opening::Run(params) if common.ui.embed.is_none() => {
             let role = params.get(LINK_PARAM).and_then(|key| Role::from_key(key));
-            let has_effect = |role: &Role| {
-                common.player.session().borrow().config().scenario.has_decisions_for(*role)
-            };
+            let has_effect =
+                |role: &Role| common.player.session().borrow().scenario().has_decisions_for(*role);
             let requested = role.filter(has_effect).map(|role| EditorState::for_role(role, common));
             requested.or_else(|| EditorState::for_run(common))
         }
@@ -56,7 +55,7 @@ fn open_on_run(role: Role, common: &mut Common) -> Option<EditorState> {
     let suits_run = match &common.ui.exercise {
         Some(exercise) => exercise.assignment.coding().is_some_and(|rules| rules.role() == role),
         None => {
-            common.player.session().borrow().model().written_scenario().has_decisions_for(role)
+            common.player.session().borrow().model().has_decisions_for(role)
                 && common.frame.protocol_frames.is_empty()
         }
     };
@@ -79,17 +78,17 @@ fn open_on_run(role: Role, common: &mut Common) -> Option<EditorState> {
 /// Opens the editor on `scenario`, or else on the role's sample.
 fn open_on_scenario(
     role: Role,
-    scenario: Option<RunConfig>,
+    scenario: Option<Scenario>,
     common: &mut Common,
 ) -> Option<EditorState> {
-    let (config, at) = match scenario {
-        Some(config) => (config, Time::ZERO),
+    let (scenario, at) = match scenario {
+        Some(scenario) => (scenario, Time::ZERO),
         None => {
             let (sample, at) = sample_scenario(role);
             (sample.into(), at)
         }
     };
-    if !config.scenario.has_decisions_for(role) || !common.begin_scenario(Ok(config), "") {
+    if !scenario.has_decisions_for(role) || !common.begin_scenario(Ok(scenario), "") {
         return None;
     }
 
@@ -110,7 +109,7 @@ fn open_at_address(common: &mut Common) -> Option<EditorState> {
     }
     let key = address.parameter("write")?;
     let role = if key.is_empty() { Role::Queue } else { Role::from_key(&key)? };
-    open_on_scenario(role, common.builtin_in_address().and_then(library::builtin_config), common)
+    open_on_scenario(role, common.builtin_in_address().and_then(library::builtin_scenario), common)
 }
 
 /// Opens a file in the editor of the role whose function it defines, or else in the editor that is
@@ -242,8 +241,8 @@ impl EditorState {
             if old.is_some() && common.ui.exercise.is_none() {
                 common.mark_dirty();
             }
-            let config = self.config_with_script(script, common);
-            trial_run_error(&config).map_or_else(|| rerun_to_current_time(config, common), Err)
+            let scenario = self.scenario_with_script(script, common);
+            trial_run_error(&scenario).map_or_else(|| rerun_to_current_time(scenario, common), Err)
         });
 
         if common.ui.exercise.is_some() || !self.is_given(&source, common) {
@@ -271,28 +270,28 @@ impl EditorState {
         // The slider may be that of an earlier script, and a link with its value would not open.
         let sliders = compile_and_list_params(self.role, &script).unwrap_or_default();
         if sliders.iter().any(|slider| slider.name == name) {
-            let config = self.config_with_script(script.with(name, value), common);
-            self.report_error(rerun_to_current_time(config, common));
+            let scenario = self.scenario_with_script(script.with(name, value), common);
+            self.report_error(rerun_to_current_time(scenario, common));
         }
     }
 
     /// Returns the current run's configuration, including manual inputs, with `script` as its
     /// policy. A code exercise uses its own configuration instead.
-    fn config_with_script(&self, script: Script, common: &Common) -> RunConfig {
+    fn scenario_with_script(&self, script: Script, common: &Common) -> Scenario {
         let session = common.player.session().borrow();
         if let Some(code_rules) =
             common.ui.exercise.as_ref().and_then(|exercise| exercise.assignment.coding())
         {
-            return code_rules.config(&script, session.model().seed());
+            return code_rules.scenario(&script, session.model().seed);
         }
-        let current = session.to_config();
-        let scripted = current.scenario.with_script(self.role, script);
-        let mut config = effective::with_policy_from(&current, scripted, self.role);
+        let current = session.to_scenario();
+        let scripted = current.with_script(self.role, script);
+        let mut scenario = effective::with_policy_from(&current, scripted, self.role);
         // The summary and the lanes (the settings that a race compares) describe the previous
         // policy.
-        config.scenario.summary.clear();
-        config.scenario.lanes.clear();
-        config
+        scenario.summary.clear();
+        scenario.lanes.clear();
+        scenario
     }
 
     fn report_error(&mut self, outcome: Result<(), ScriptError>) {
@@ -310,7 +309,7 @@ impl EditorState {
             return;
         };
         let Some(code_rules) = exercise.assignment.coding() else { return };
-        self.report_error(rerun_to_current_time(code_rules.config(&script, seed), common));
+        self.report_error(rerun_to_current_time(code_rules.scenario(&script, seed), common));
         common.player.seek(Time::NEVER);
         common.player.set_playing(false);
         common.ask(Effect::FocusSoon("stage"));
@@ -339,11 +338,11 @@ impl EditorState {
 
 /// Replaces the run and seeks to the same simulated time, so that two versions can be compared. A
 /// finished run is shown at its end.
-fn rerun_to_current_time(config: RunConfig, common: &mut Common) -> Result<(), ScriptError> {
+fn rerun_to_current_time(scenario: Scenario, common: &mut Common) -> Result<(), ScriptError> {
     let player = &mut common.player;
     let (was_playing, speed, at) =
         (player.is_playing(), player.speed_override(), player.target_time());
-    player.load(config).map_err(|error| script_error(0, Message::verbatim(error.to_string())))?;
+    player.load(scenario).map_err(|error| script_error(0, Message::verbatim(error.to_string())))?;
     if let Some(speed) = speed {
         player.set_speed(speed);
     }

@@ -38,7 +38,7 @@ fn an_address_opens_the_same_in_a_new_tab_and_in_an_open_page() {
             let exercise_student = ui.exercise.as_ref().and_then(|it| it.assignment.student());
             assert_eq!(exercise_student, student, "{fragment}");
         }
-        assert_eq!(new_tab.config(), open_page.config(), "{fragment}");
+        assert_eq!(new_tab.scenario(), open_page.scenario(), "{fragment}");
         assert_eq!(open_page.tab().history.len(), 2, "{fragment}");
     }
 }
@@ -47,21 +47,21 @@ fn an_address_opens_the_same_in_a_new_tab_and_in_an_open_page() {
 fn a_new_tab_has_nothing_to_undo() {
     for url in ["play/#convoy-fcfs", "play/?exercise=queues", "play/#jobs"] {
         let mut browser = Browser::open(url);
-        let config = browser.config();
+        let scenario = browser.scenario();
         browser.send(Command::Undo);
-        assert_eq!(browser.config(), config, "{url}");
+        assert_eq!(browser.scenario(), scenario, "{url}");
     }
 }
 
 #[test]
 fn a_damaged_link_leaves_the_run_and_gives_the_address_back() {
     let mut browser = Browser::open("play/#convoy-fcfs");
-    let config = browser.config();
+    let scenario = browser.scenario();
     browser.follow("play/#v2.1.damaged");
     browser.wait();
     assert!(browser.ui().banner.is_some());
-    assert_eq!(browser.config(), config);
-    assert_eq!(Browser::open(browser.url()).config(), config);
+    assert_eq!(browser.scenario(), scenario);
+    assert_eq!(Browser::open(browser.url()).scenario(), scenario);
 }
 
 #[test]
@@ -75,7 +75,7 @@ fn a_scenario_that_merely_plays_keeps_its_name_until_the_user_acts() {
     browser.send(Command::ApplyInput(Input::Crash("n1".to_owned())));
     browser.wait();
     assert!(browser.common().player.is_playing());
-    assert_eq!(Browser::open(browser.url()).config(), browser.config());
+    assert_eq!(Browser::open(browser.url()).scenario(), browser.scenario());
 }
 
 #[test]
@@ -86,13 +86,13 @@ fn the_address_follows_a_switch_of_branch_during_playback() {
     browser.send(Command::ApplyInput(Input::Crash("n1".to_owned())));
     browser.send(Command::Play(true));
     browser.wait();
-    let with_crash = browser.config();
+    let with_crash = browser.scenario();
 
     browser.send(Command::SwitchBranch(BranchId(0)));
     browser.wait();
     assert!(browser.common().player.is_playing());
-    assert_ne!(browser.config(), with_crash);
-    assert_eq!(Browser::open(browser.url()).config(), browser.config());
+    assert_ne!(browser.scenario(), with_crash);
+    assert_eq!(Browser::open(browser.url()).scenario(), browser.scenario());
 }
 
 #[test]
@@ -132,7 +132,7 @@ fn a_link_opens_the_same_table_of_jobs() {
     let reopened = Browser::open(browser.url());
     assert_eq!(reopened.ui().mode, browser.ui().mode);
     assert!(reopened.ui().mode.link_params.contains(&("practice", "7".to_owned())));
-    assert_eq!(reopened.config(), browser.config());
+    assert_eq!(reopened.scenario(), browser.scenario());
 }
 
 #[test]

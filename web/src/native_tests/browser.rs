@@ -17,7 +17,7 @@ use std::any::Any;
 use std::cell::Cell;
 use std::collections::{BTreeMap, VecDeque};
 use std::rc::Rc;
-use switchyard_api::scenario::RunConfig;
+use switchyard_api::scenario::Scenario;
 use switchyard_view::actions::find_action;
 use switchyard_view::library;
 
@@ -112,8 +112,8 @@ impl Browser {
     }
 
     /// Returns the scenario with the user's inputs.
-    pub fn config(&self) -> RunConfig {
-        self.common().player.session().borrow().to_config()
+    pub fn scenario(&self) -> Scenario {
+        self.common().player.session().borrow().to_scenario()
     }
 
     pub fn title(&self) -> String {

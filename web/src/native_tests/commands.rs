@@ -199,7 +199,7 @@ fn opening_commands(rng: &mut Rng, browser: &Browser) -> Vec<Command> {
     vec![
         Command::OpenBuiltin(builtin),
         Command::StartScenario(
-            Box::new(library::builtin_config(builtin).unwrap()),
+            Box::new(library::builtin_scenario(builtin).unwrap()),
             Some(Time(1_000)),
         ),
         Command::OpenDefaultWithWorkers(3),

@@ -37,14 +37,14 @@ fn paste(browser: &mut Browser, row: usize, column: Column, text: &str) {
 /// Returns the key of the method of the page's run, and the waits of its jobs.
 fn answer(browser: &Browser) -> (&'static str, Vec<u64>) {
     let (set, method) =
-        JobSet::from_config(&browser.config(), Settings::from_link_value("")).unwrap();
+        JobSet::from_scenario(&browser.scenario(), Settings::from_link_value("")).unwrap();
     let times = set.solve(method).unwrap().unwrap().schedule.times;
     (method.key(), times.iter().map(|times| times.waiting.0 / 1_000_000).collect())
 }
 
 fn arrivals(browser: &Browser) -> Vec<u64> {
-    let config = browser.config();
-    config.scenario.workload[0].tasks.iter().map(|task| task.arrival.0 / 1_000_000).collect()
+    let scenario = browser.scenario();
+    scenario.workload[0].tasks.iter().map(|task| task.arrival.0 / 1_000_000).collect()
 }
 
 /// Checks that nothing shares, exports or plays the table, and returns the reason that is given.
@@ -115,7 +115,7 @@ fn typed_and_pasted_times_of_day_count_in_minutes_from_the_earliest() {
     }
 
     let browser = type_table(&["A 8：00 5 1 9:30"]);
-    assert_eq!(browser.config().scenario.workload[0].tasks[0].deadline.unwrap().0, 90_000_000);
+    assert_eq!(browser.scenario().workload[0].tasks[0].deadline.unwrap().0, 90_000_000);
 }
 
 #[test]
@@ -125,7 +125,7 @@ fn the_last_table_returns_as_it_was_typed() {
     browser.request(JobsRequest::Set(SettingField::Quantum, "5".to_owned()));
     browser.request(JobsRequest::Set(SettingField::Cpus, "2".to_owned()));
     browser.request(JobsRequest::ArrivalFirst(false));
-    let (config, mode) = (browser.config(), browser.ui().mode.clone());
+    let (scenario, mode) = (browser.scenario(), browser.ui().mode.clone());
 
     // Practice is no table of the user's.
     browser.request(JobsRequest::Practice(PracticeRequest::Begin(1, false)));
@@ -135,10 +135,10 @@ fn the_last_table_returns_as_it_was_typed() {
 
     browser.open_tab("play/#jobs");
     assert_eq!(browser.editor_text(), "A 0 3\nB soon 2\nC");
-    assert_eq!((browser.config(), &browser.ui().mode), (config.clone(), &mode));
+    assert_eq!((browser.scenario(), &browser.ui().mode), (scenario.clone(), &mode));
     browser.open_tab("play/");
     browser.send(Command::OpenJobs);
-    assert_eq!(browser.config(), config);
+    assert_eq!(browser.scenario(), scenario);
 
     browser.open_tab("play/?student=ada#jobs");
     assert!(browser.editor_text().starts_with(EXAMPLE_ROW));
@@ -232,8 +232,8 @@ fn the_knob_of_a_watched_table_has_the_tables_quantum_and_ties() {
 
         let settings = Settings::from_link_value("3;after");
         let set = JobSet { jobs: Vec::new(), io: Vec::new(), settings };
-        let expected = set.config(SchedulingMethod::from_key("rr").unwrap());
-        assert_eq!(browser.config().scenario.policies.queue, expected.scenario.policies.queue);
+        let expected = set.scenario(SchedulingMethod::from_key("rr").unwrap());
+        assert_eq!(browser.scenario().policies.queue, expected.policies.queue);
     }
 }
 
@@ -353,7 +353,7 @@ fn the_exported_chart_has_a_colour_for_each_job_under_every_value_of_the_knob() 
     for index in 0..knob.choices.len() {
         browser.send(Command::SetKnob(index));
         let options = FigureOptions { kind: FigureKind::Gantt, ..FigureOptions::default() };
-        let svg = still::draw(&mut Player::new(browser.config()).unwrap(), Time::NEVER, &options);
+        let svg = still::draw(&mut Player::new(browser.scenario()).unwrap(), Time::NEVER, &options);
         for job in 0..3 {
             let colour = ColourScheme::Light.palette()(Colour::for_class(job));
             assert!(svg.contains(colour), "value {index}, job {job}");

@@ -39,8 +39,8 @@ fn a_truncated_link_in_an_open_page_is_reported_and_leaves_the_run_unchanged() {
 
 #[test]
 fn a_run_that_ends_by_itself_is_in_the_address() {
-    let config = builtin::config("convoy-fcfs").unwrap();
-    let mut browser = Browser::open(&url_of_run(config, Time::ZERO));
+    let scenario = builtin::scenario("convoy-fcfs").unwrap();
+    let mut browser = Browser::open(&url_of_run(scenario, Time::ZERO));
     browser.send(Command::Play(true));
     // The write that the command has scheduled must not be the one that records the end.
     browser.wait();
@@ -48,7 +48,7 @@ fn a_run_that_ends_by_itself_is_in_the_address() {
     browser.wait();
 
     assert_contains(&narrate(&browser.common().frame, Lang::En).text, &["3 of 3 tasks done"]);
-    assert_eq!(RunLink::decode(browser.fragment()).unwrap().link.at, browser.moment().now);
+    assert_eq!(RunLink::decode(browser.fragment()).unwrap().at, browser.moment().now);
 }
 
 #[test]

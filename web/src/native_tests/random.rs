@@ -285,11 +285,11 @@ impl Sequence {
 
     /// Checks that the open mode belongs to the run, and that nothing is left of a closed one.
     fn check_modes(&self) {
-        let (ui, config) = (self.browser.ui(), self.browser.config());
+        let (ui, scenario) = (self.browser.ui(), self.browser.scenario());
         let assignment = ui.exercise.as_ref().map(|exercise| &exercise.assignment);
         // A code exercise takes any title and seed.
         if let Some(assignment) = assignment.filter(|it| it.coding().is_none()) {
-            assert_eq!(assignment.exercise().scenario.title, config.scenario.title);
+            assert_eq!(assignment.exercise().scenario.title, scenario.title);
         }
         match ui.mode.key {
             "game" => assert!(assignment.is_some_and(|it| it.level().is_some())),
@@ -299,18 +299,18 @@ impl Sequence {
             _ => {}
         }
         if let Some(source) = ui.mode.story.as_ref().and_then(|facts| facts.story.as_ref()) {
-            assert_eq!(source.config.scenario.title, config.scenario.title);
+            assert_eq!(source.scenario.title, scenario.title);
         }
 
         for (_, job) in &self.browser.tab().workers {
             match &**job {
-                WorkerJob::Trial(scenario, ..) => {
+                WorkerJob::Trial(sent, ..) => {
                     assert!(ui.mode.is_designing, "a search has outlived the builder");
-                    assert_eq!(scenario.title, config.scenario.title);
+                    assert_eq!(sent.title, scenario.title);
                 }
-                WorkerJob::Sweep { scenario, .. } => {
+                WorkerJob::Sweep { scenario: sent, .. } => {
                     assert!(ui.race.is_some(), "a sweep has outlived the race");
-                    assert_eq!(scenario.title, config.scenario.title);
+                    assert_eq!(sent.title, scenario.title);
                 }
                 _ => {}
             }
@@ -320,7 +320,7 @@ impl Sequence {
 
 /// Returns what an address promises to reopen, as text.
 fn state_of(browser: &Browser) -> String {
-    let (ui, mut config) = (browser.ui(), browser.config());
+    let (ui, mut scenario) = (browser.ui(), browser.scenario());
     let mode = &ui.mode;
     match mode.key {
         // The address names these alone. Their drafts are checked with the rest of the work.
@@ -329,13 +329,13 @@ fn state_of(browser: &Browser) -> String {
         }
         "jobs" if mode.fragment.is_some() => format!("{:?}", mode.fragment),
         // A run with a script opens with its editor, and the editor applies its draft.
-        _ if mode.key == "script" || config.has_script() && mode.is_plain_run() => {
-            format!("script in {}", config.scenario.title)
+        _ if mode.key == "script" || scenario.has_script() && mode.is_plain_run() => {
+            format!("script in {}", scenario.title)
         }
         _ => {
-            config.scenario.script.sort_by_key(|step| step.at);
+            scenario.script.sort_by_key(|step| step.at);
             let lanes = ui.race.as_ref().map(|race| race.lane_choices.len());
-            format!("{} {:?} {lanes:?}\n{}", mode.key, mode.link_params, config.to_yaml())
+            format!("{} {:?} {lanes:?}\n{}", mode.key, mode.link_params, scenario.to_yaml())
         }
     }
 }

@@ -27,7 +27,7 @@ fn outcome(browser: &Browser) -> String {
     let downloads: Vec<_> = browser.tab().downloads.iter().map(|(name, _)| name).collect();
     let state =
         (ui.mode.key, ui.mode.has_level_begun, ui.dialog, ui.lang, ui.presentation, downloads);
-    format!("{state:?} {} {}", ui.recorder.is_some(), browser.config().to_yaml())
+    format!("{state:?} {} {}", ui.recorder.is_some(), browser.scenario().to_yaml())
 }
 
 /// Returns the commands of the small program's buttons that are no actions.

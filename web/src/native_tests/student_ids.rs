@@ -97,12 +97,12 @@ fn an_id_that_selects_another_seed_keeps_the_inputs() {
     browser.send(Command::ApplyInput(Input::Crash("n1".to_owned())));
     browser.wait();
 
-    let mut seeds = vec![browser.config().scenario.seed];
+    let mut seeds = vec![browser.scenario().seed];
     for id in ["a", "b", "c"] {
         type_id(&mut browser, id);
         assert_eq!(browser.ui().exercise.as_ref().unwrap().inputs.len(), 1, "{id}");
         assert_eq!(browser.ui().student_parameter(), Some(id));
-        seeds.push(browser.config().scenario.seed);
+        seeds.push(browser.scenario().seed);
     }
     assert!(seeds.iter().any(|seed| *seed != seeds[0]));
 }

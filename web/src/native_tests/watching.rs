@@ -6,7 +6,7 @@ use crate::state::Command;
 use serde_json::json;
 use switchyard_api::clock::Time;
 use switchyard_api::link::RunLink;
-use switchyard_api::scenario::{Input, RunConfig};
+use switchyard_api::scenario::{Input, Scenario};
 
 /// The maximum number of animation frames for which a test waits.
 const FRAMES_MAX: usize = 2_000;
@@ -99,9 +99,9 @@ pub fn seconds(count: u64) -> Time {
 }
 
 /// Returns the URL of the playground with a link to `config` at `time`.
-pub fn url_of_run(config: RunConfig, time: Time) -> String {
-    let mut run = RunLink::from_config(config);
-    run.link.at = time;
+pub fn url_of_run(scenario: Scenario, time: Time) -> String {
+    let mut run = RunLink::from_scenario(scenario);
+    run.at = time;
     format!("play/#{}", run.encode())
 }
 

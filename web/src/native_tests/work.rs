@@ -86,7 +86,7 @@ impl Kind {
     pub fn open_editor(self, browser: &mut Browser) {
         let mode = browser.ui().mode.key;
         match self {
-            Self::System if mode != "builder" || browser.config().scenario.classes().is_empty() => {
+            Self::System if mode != "builder" || browser.scenario().classes().is_empty() => {
                 browser.send(Command::OpenBuilder(Some(0)))
             }
             Self::Job if mode != "jobs" => browser.send(Command::OpenJobs),
@@ -135,12 +135,12 @@ impl Kind {
                 Home::SavedRuns
             }
             Self::AppliedScenario => {
-                let mut config = browser.config();
-                config.scenario.seed = 700 + number;
+                let mut scenario = browser.scenario();
+                scenario.seed = 700 + number;
                 if number.is_multiple_of(2) {
-                    config.scenario.title = format!("Scenario {number}");
+                    scenario.title = format!("Scenario {number}");
                 }
-                browser.send(Command::OpenText(config.to_yaml()));
+                browser.send(Command::OpenText(scenario.to_yaml()));
                 Home::SavedRuns
             }
             Self::Job => {
@@ -194,7 +194,9 @@ impl Kind {
         match self {
             Self::Raft => own_draft_id(&ui.student),
             Self::ExerciseForm => DraftId::new("maker", &ui.lasting_student),
-            _ => DraftId::scenario(browser.common().frame.session().config(), &ui.lasting_student),
+            _ => {
+                DraftId::scenario(browser.common().frame.session().scenario(), &ui.lasting_student)
+            }
         }
     }
 }
@@ -208,7 +210,7 @@ impl Work {
             // A new tab deletes the runs that are over their limits.
             let runs = open("play/").profile.runs;
             let mut links = runs.values().filter_map(|(_, link)| RunLink::decode(link).ok());
-            links.any(|link| link.to_config().to_yaml().contains(&self.mark))
+            links.any(|link| link.to_scenario().to_yaml().contains(&self.mark))
         };
 
         match &self.home {
@@ -258,7 +260,7 @@ impl Work {
 
 /// Returns the texts of the run and of the mode's editor.
 pub fn shown_run(browser: &Browser) -> String {
-    browser.config().to_yaml() + &browser.editor_text()
+    browser.scenario().to_yaml() + &browser.editor_text()
 }
 
 /// Returns the texts of the run, the mode's editor and the recorder.

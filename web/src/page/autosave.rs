@@ -212,7 +212,7 @@ impl Common {
     /// Deletes the unsaved runs that are over their limits, and restores or offers that of a closed
     /// tab.
     pub(super) fn on_runs_listed(&mut self, entries: &[SavedRun], open_tab_ids: &BTreeSet<String>) {
-        let title = self.player.session().borrow().model().title().to_owned();
+        let title = self.player.session().borrow().model().title.to_owned();
         let requested_title = self.address.query_names_run().then_some(&*title);
         let (recovery, expired_ids) = find_closed_tabs(
             entries,

@@ -7,8 +7,8 @@ use switchyard_view::player::Player;
 /// is the (possibly scaled) default scenario.
 pub(super) fn identify_builtin(player: &Player) -> (Option<usize>, Option<u16>) {
     let session = player.session().borrow();
-    let index = library::builtin_index_of(session.config());
-    let Some(scenario) = session.config().as_scenario() else { return (index, None) };
+    let index = library::builtin_index_of(session.scenario());
+    let scenario = session.scenario();
     // The unscaled default scenario has already been matched, so it needs no second comparison.
     let worker_count = if index == Some(0) {
         library::worker_count_of(scenario)

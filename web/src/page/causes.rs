@@ -11,7 +11,7 @@ impl Common {
     pub(super) fn sync_experiments_with_run(&mut self) {
         let can_experiment = self.ui.confirms_causes() && self.device.worker_count > 0;
         let awaited = self.frame.system().filter(|it| can_experiment && it.awaits_confirmation());
-        let awaited = awaited.map(|system| Rc::clone(&system.run.config));
+        let awaited = awaited.map(|system| Rc::clone(&system.run.scenario));
         if let (Some((running, _)), Some(awaited)) = (&self.experiments, &awaited)
             && Rc::ptr_eq(running, awaited)
         {
@@ -21,10 +21,9 @@ impl Common {
         if let Some((_, worker)) = self.experiments.take() {
             self.ask_job(Job::StopWorker(worker));
         }
-        if let Some(config) = awaited {
-            let scenario = Box::new(config.scenario.clone());
-            let worker = self.start_worker(WorkerJob::Confirm(scenario, config.additions.clone()));
-            self.experiments = Some((config, worker));
+        if let Some(scenario) = awaited {
+            let worker = self.start_worker(WorkerJob::Confirm(Box::new((*scenario).clone())));
+            self.experiments = Some((scenario, worker));
         }
     }
 
@@ -36,10 +35,10 @@ impl Common {
         message: WorkerMessage,
     ) -> bool {
         match (&self.experiments, message) {
-            (Some((config, worker)), WorkerMessage::Confirmed(confirmations))
+            (Some((scenario, worker)), WorkerMessage::Confirmed(confirmations))
                 if *worker == from =>
             {
-                self.player.confirm_causes(config, confirmations);
+                self.player.confirm_causes(scenario, confirmations);
                 true
             }
             _ => false,

@@ -6,7 +6,7 @@ use crate::state::offer::{SaveCommand, Takeover};
 use crate::state::picture::PictureRequest;
 use crate::state::present::PresentRequest;
 use crate::state::{Command, Dialog, Pane, SelectedItem};
-use switchyard_api::scenario::{Input, Intervention};
+use switchyard_api::scenario::Input;
 use switchyard_text::select_language;
 use switchyard_view::effective;
 use switchyard_view::library::OpenError;
@@ -90,12 +90,12 @@ impl Common {
         if !input.sets_policy() {
             self.close_card();
         }
-        let edited = effective::config_for_input(&self.player.session().borrow(), &input);
+        let edited = effective::scenario_for_input(&self.player.session().borrow(), &input);
         // An exercise is graded on its own scenario, which must stay as it is.
-        if let Some(config) = edited
+        if let Some(scenario) = edited
             && self.ui.exercise.is_none()
         {
-            match config.map_err(OpenError::from).and_then(|it| Ok(self.reload_run(it.into())?)) {
+            match scenario.map_err(OpenError::from).and_then(|it| Ok(self.reload_run(it.into())?)) {
                 Ok(()) => self.show_toast(self.translate(Text::RunAgain)),
                 Err(error) => self.show_scenario_error(&error, ""),
             }
@@ -108,7 +108,7 @@ impl Common {
             self.show_toast(self.translate(Text::RunAgain));
         }
         // A change of policy or of the load is meant to be compared under the same faults.
-        let sets_load = matches!(input.intervention(), Some(Intervention::SetLoad { .. }));
+        let sets_load = matches!(input, Input::SetLoad(_));
         if self.ui.takeover == Takeover::NotOffered && !input.sets_policy() && !sets_load {
             self.ui_mut().takeover = Takeover::Offered;
         }

@@ -88,7 +88,7 @@ impl Common {
             exercise.adopt_solution(&solution, self.storage_mut());
         }
         if exercise.design().is_some_and(|design| *design != Design::default())
-            && let Ok(resumed) = Player::new(exercise.config())
+            && let Ok(resumed) = Player::new(exercise.initial_scenario())
         {
             *player = resumed;
             player.open_exercise_at(options.at.unwrap_or(exercise.assignment.file().at));
@@ -104,19 +104,19 @@ impl Common {
     /// # Errors
     /// Returns an error if the link is invalid, or if the figure is an exercise.
     pub fn load_variant(&mut self, link: String) -> Result<(), String> {
-        let (config, at) = RunLink::decode(&link)
-            .map(|decoded| (decoded.to_config(), decoded.link.at))
+        let (scenario, at) = RunLink::decode(&link)
+            .map(|decoded| (decoded.to_scenario(), decoded.at))
             .map_err(|error| error.to_string())?;
         if self.ui.exercise.is_some() {
             return Err("vary: an exercise keeps its scenario".to_owned());
         }
         let mut target_time = self.player.target_time();
         let mut is_playing = self.player.is_playing();
-        if self.player.session().borrow().to_config() == config {
+        if self.player.session().borrow().to_scenario() == scenario {
             target_time = at;
             is_playing = false;
         } else {
-            self.rerun_from_start(config, None)?;
+            self.rerun_from_start(scenario, None)?;
         }
         self.player.seek(target_time);
         self.player.finish_seek();

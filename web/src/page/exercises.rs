@@ -23,15 +23,16 @@ impl Common {
     /// built-in one.
     pub fn find_exercise(&self) -> Option<ActiveExercise> {
         let session = self.player.session().borrow();
-        let config = session.config();
-        let in_address = || self.parse_exercise(&self.address.exercise()?).ok()?.attempt_in(config);
+        let scenario = session.scenario();
+        let in_address =
+            || self.parse_exercise(&self.address.exercise()?).ok()?.attempt_in(scenario);
         let builtin = || {
-            let assignment = Assignment::from_config(config)?;
+            let assignment = Assignment::from_scenario(scenario)?;
             let attempt =
                 ActiveExercise::for_student(assignment, &self.ui.student, &self.ui.storage);
-            attempt.has_scenario(&config.scenario).then_some(attempt)
+            attempt.has_scenario(&scenario).then_some(attempt)
         };
-        let open = self.ui.exercise.as_ref().and_then(|exercise| exercise.attempt_in(config));
+        let open = self.ui.exercise.as_ref().and_then(|exercise| exercise.attempt_in(scenario));
         open.or_else(in_address).or_else(builtin)
     }
 

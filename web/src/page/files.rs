@@ -92,7 +92,7 @@ impl Common {
 
         let (opened, ignored) = match opened {
             Ok(contents) => (
-                Ok(contents.config),
+                Ok(contents.scenario),
                 self.sheet_note.iter().cloned().chain(contents.ignored).collect(),
             ),
             Err(error) => (Err(error), Vec::new()),

@@ -222,7 +222,7 @@ impl Common {
         if !is_plain {
             return None;
         }
-        let index = library::builtin_index_of(session.config())?;
+        let index = library::builtin_index_of(session.scenario())?;
         Some(library::builtins().nth(index)?.0)
     }
 }

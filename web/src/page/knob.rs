@@ -2,8 +2,8 @@
 //! value of one parameter.
 
 use super::Common;
-use crate::state::knob::{KnobState, is_same_run};
-use switchyard_api::scenario::RunConfig;
+use crate::state::knob::KnobState;
+use switchyard_api::scenario::Scenario;
 use switchyard_view::library::OpenError;
 use switchyard_view::pictures::Contrast;
 use switchyard_view::speed::Speed;
@@ -19,12 +19,12 @@ impl Common {
         player.set_lookahead_enabled(
             ui.precomputes_run() || ui.is_system_figure(player.picture_kind()),
         );
-        player.set_default_baseline(|config| {
+        player.set_default_baseline(|scenario| {
             // A link may open a built-in scenario with its knob already turned.
             let knob = ui.knob.as_ref().filter(|knob| knob.builtin_index.is_some());
-            match knob.map(|knob| &*knob.base_config) {
-                Some(base) if !is_same_run(base, config) => Some(base.clone()),
-                _ => Contrast::for_builtin(ui.base_builtin_key()?)?.apply_to(config),
+            match knob.map(|knob| &*knob.base_scenario) {
+                Some(base) if !base.eq_ignoring_description(scenario) => Some(base.clone()),
+                _ => Contrast::for_builtin(ui.base_builtin_key()?)?.apply_to(scenario),
             }
         });
     }
@@ -37,7 +37,7 @@ impl Common {
         let frame = self.frame.clone();
         let comparison = self.knob_comparison.clone();
         let initial_state =
-            || KnobState::new(frame.session().config().clone(), self.ui.builtin_index, 0);
+            || KnobState::new(frame.session().scenario().clone(), self.ui.builtin_index, 0);
         let mut knob_state = self.ui.knob.clone().unwrap_or_else(initial_state);
         let Some((knob, chosen)) = comparison.knob() else { return };
 
@@ -48,22 +48,22 @@ impl Common {
         }
 
         knob_state.choice = index;
-        let Some(config) = knob_state.chosen_config(knob) else { return };
+        let Some(scenario) = knob_state.chosen_scenario(knob) else { return };
         let inputs = self.player.inputs_for_variant();
         let at = (!frame.playing || !inputs.is_empty()).then(|| self.player.target_time());
-        let loaded = config.map_err(OpenError::from).and_then(|mut config| {
+        let loaded = scenario.map_err(OpenError::from).and_then(|mut scenario| {
             if index != knob.chosen {
                 // The original summary describes the original value.
                 let text_args = [&self.ui.title(&frame), &knob.label, &knob.choices[index].label];
-                config.scenario.summary =
+                scenario.summary =
                     self.ui.lang.translate_with(Text::KnobChanged, &text_args.map(String::as_str));
             }
             // The variant may lack some of the user's inputs. An own scenario goes on in it.
             if knob_state.builtin_index.is_some() {
                 self.set_work_aside();
             }
-            let baseline = (*knob_state.base_config).clone();
-            Ok(self.rerun_from_start(config, Some((knob_state, baseline)))?)
+            let baseline = (*knob_state.base_scenario).clone();
+            Ok(self.rerun_from_start(scenario, Some((knob_state, baseline)))?)
         });
 
         match (loaded, at) {
@@ -93,14 +93,14 @@ impl Common {
     /// Returns the first problem of an invalid scenario.
     pub fn rerun_from_start(
         &mut self,
-        config: RunConfig,
-        knob: Option<(KnobState, RunConfig)>,
+        scenario: Scenario,
+        knob: Option<(KnobState, Scenario)>,
     ) -> Result<(), String> {
         let speed = self.player.speed_override();
         let (knob_state, baseline) = knob.unzip();
         match baseline {
-            Some(baseline) => self.player.load_variant(config, baseline)?,
-            None => self.player.load(config)?,
+            Some(baseline) => self.player.load_variant(scenario, baseline)?,
+            None => self.player.load(scenario)?,
         }
         self.finish_rerun(knob_state, speed);
         Ok(())
@@ -110,9 +110,9 @@ impl Common {
     ///
     /// # Errors
     /// Returns the first problem of an invalid scenario.
-    pub fn rerun_design(&mut self, config: RunConfig) -> Result<(), String> {
+    pub fn rerun_design(&mut self, scenario: Scenario) -> Result<(), String> {
         let speed = self.player.speed_override();
-        self.player.load_design(config)?;
+        self.player.load_design(scenario)?;
         self.finish_rerun(None, speed);
         Ok(())
     }

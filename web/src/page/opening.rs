@@ -24,8 +24,10 @@ const STUDENT_ID_CHARS_MAX: usize = 100;
 
 /// Returns a player for the scenario with which the playground opens.
 pub(super) fn opening_player() -> Player {
-    let config = library::builtin_config(library::opening_index());
-    config.and_then(|config| Player::new(config).ok()).expect("every built-in scenario is valid")
+    let scenario = library::builtin_scenario(library::opening_index());
+    scenario
+        .and_then(|scenario| Player::new(scenario).ok())
+        .expect("every built-in scenario is valid")
 }
 
 impl Page {
@@ -211,10 +213,10 @@ impl Common {
     fn open_builtin_at_address(&mut self, index: Option<usize>) {
         // The page begins with the opening scenario.
         if (index.is_some() || self.is_shown)
-            && let Some(config) =
-                library::builtin_config(index.unwrap_or_else(library::opening_index))
+            && let Some(scenario) =
+                library::builtin_scenario(index.unwrap_or_else(library::opening_index))
         {
-            self.begin_scenario(Ok(config), "");
+            self.begin_scenario(Ok(scenario), "");
         }
         self.end_race();
         self.player.set_playing(!self.device.prefers_reduced_motion);

@@ -12,7 +12,7 @@ use switchyard_api::policy::{Family, Policy};
 use switchyard_api::queue::Queue;
 use switchyard_api::race::Curves;
 use switchyard_api::scenario::model::Model;
-use switchyard_api::scenario::{Binding, Policies, RunConfig};
+use switchyard_api::scenario::{Binding, Policies, Scenario};
 use switchyard_view::library;
 use switchyard_view::race::{LANES_MAX, LANES_MIN, LaneChoice};
 use switchyard_view::script::{comparison, scripted_role};
@@ -49,10 +49,10 @@ const PRESET_LANES: &[(&str, &[&str])] = &[
 /// Returns the initial lanes for a race of `config`: a user's policy script and the built-in
 /// policies of the same kind (role), or the lanes from `PRESET_LANES` and the scenario, or else the
 /// unchanged scenario and another queue discipline.
-pub fn initial_lane_choices(config: &RunConfig, key: Option<&str>) -> Vec<LaneChoice> {
-    let model = Model::new(config);
+pub fn initial_lane_choices(scenario: &Scenario, key: Option<&str>) -> Vec<LaneChoice> {
+    let model = Model::new(scenario);
     let current = LaneChoice::from_model(&model);
-    if model.lanes().is_empty()
+    if model.lanes.is_empty()
         && let Some(role) = scripted_role(&model)
     {
         let rivals = comparison::builtin_policy_keys(role)
@@ -74,10 +74,12 @@ pub fn initial_lane_choices(config: &RunConfig, key: Option<&str>) -> Vec<LaneCh
             pairs.map(|(path, value)| (format!("policies.{path}"), value)).collect();
         let overrides: Vec<_> =
             overrides.iter().map(|(path, value)| (path.as_str(), *value)).collect();
-        Some(LaneChoice::from_model(&Model::new(&config.clone().into_overridden(&overrides).ok()?)))
+        Some(LaneChoice::from_model(&Model::new(
+            &scenario.clone().into_overridden(&overrides).ok()?,
+        )))
     };
     let choices: Vec<_> =
-        presets.iter().filter_map(lane).chain(LaneChoice::declared_in(config)).collect();
+        presets.iter().filter_map(lane).chain(LaneChoice::declared_in(scenario)).collect();
 
     if choices.len() >= LANES_MIN {
         choices
@@ -137,16 +139,16 @@ impl Common {
             return;
         }
         // The lanes start from the policies that the user has chosen last.
-        let mut config = self.player.session().borrow().config().clone();
+        let mut scenario = self.player.session().borrow().scenario().clone();
         for step in self.player.session().borrow().inputs() {
-            config.scenario.policies.apply_input(&step.input);
+            scenario.policies.apply_input(&step.input);
         }
         let key = self
             .ui
             .builtin_index
             .and_then(|index| library::builtins().nth(index))
             .map(|(key, _)| key);
-        self.start_race(initial_lane_choices(&config, key));
+        self.start_race(initial_lane_choices(&scenario, key));
     }
 
     /// Races the current run against one with exact task lengths, to show the cost of prediction
@@ -231,7 +233,7 @@ impl Common {
     }
 
     pub(super) fn on_sweep_request(&mut self, request: SweepRequest) {
-        let config = self.player.session().borrow().to_config();
+        let scenario = self.player.session().borrow().to_scenario();
         let ui = self.ui_mut();
         let Some(race) = &mut ui.race else { return };
         match request {
@@ -242,7 +244,7 @@ impl Common {
                 race.sweep = partial_curves.map_or(SweepStatus::Idle, SweepStatus::Done);
                 self.stop_sweep();
             }
-            SweepRequest::Start => match race.sweep_plan.job(config, &race.lane_choices) {
+            SweepRequest::Start => match race.sweep_plan.job(scenario, &race.lane_choices) {
                 Ok(job) => {
                     race.sweep = SweepStatus::Running(0.0, Rc::new(Curves::default()));
                     self.stop_sweep();
@@ -277,15 +279,14 @@ impl Common {
 #[cfg(test)]
 mod tests {
     use super::*;
-    use switchyard_api::builtin::{self, ALL_SCENARIOS};
+    use switchyard_api::builtin::{self, SCENARIOS};
     use switchyard_view::player::LaneSessions;
 
     #[test]
     fn every_scenario_with_tasks_can_be_raced_and_no_two_lanes_are_alike() {
-        for (key, _) in ALL_SCENARIOS {
-            let config = builtin::config(key).unwrap();
-            let scenario = &config.scenario;
-            let choices = initial_lane_choices(&config, Some(key));
+        for (key, _) in SCENARIOS {
+            let scenario = builtin::scenario(key).unwrap();
+            let choices = initial_lane_choices(&scenario, Some(key));
             let default_count = scenario.lanes.len().max(LANES_MIN);
             let expected_count = PRESET_LANES
                 .iter()
@@ -296,10 +297,10 @@ mod tests {
                 assert!(!choices[..index].contains(choice), "{key}: lane {index}");
             }
             if !scenario.classes().is_empty() {
-                assert!(LaneSessions::new(&config, &choices).is_ok(), "{key}");
+                assert!(LaneSessions::new(&scenario, &choices).is_ok(), "{key}");
             }
         }
-        let is_builtin = |key: &str| ALL_SCENARIOS.iter().any(|(candidate, _)| *candidate == key);
+        let is_builtin = |key: &str| SCENARIOS.iter().any(|(candidate, _)| *candidate == key);
         assert!(PRESET_LANES.iter().all(|(key, _)| is_builtin(key)));
     }
 

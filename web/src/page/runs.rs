@@ -9,7 +9,7 @@ use crate::state::offer::Takeover;
 use crate::state::share::LinkParams;
 use crate::state::{Banner, Pane, Ui};
 use std::rc::Rc;
-use switchyard_api::scenario::RunConfig;
+use switchyard_api::scenario::Scenario;
 use switchyard_view::library::{OpenError, describe_error};
 use switchyard_view::panel;
 use switchyard_view::player::Player;
@@ -18,7 +18,7 @@ use switchyard_view::text::Text;
 /// A run that takes the place of the present one.
 pub enum NewRun {
     /// This scenario plays from its start. Undo returns to the present run.
-    Scenario(Box<RunConfig>),
+    Scenario(Box<Scenario>),
     /// This attempt at an exercise waits at its start. Undo returns to the present run.
     Exercise(Box<ActiveExercise>),
     /// This player goes on, with its own history.
@@ -38,9 +38,9 @@ pub enum RunChange {
     Opened(LinkParams),
 }
 
-impl From<RunConfig> for NewRun {
-    fn from(config: RunConfig) -> Self {
-        Self::Scenario(Box::new(config))
+impl From<Scenario> for NewRun {
+    fn from(scenario: Scenario) -> Self {
+        Self::Scenario(Box::new(scenario))
     }
 }
 
@@ -83,10 +83,10 @@ impl Common {
     /// Returns the first problem of an invalid scenario. The run is then unchanged.
     pub fn reload_run(&mut self, run: NewRun) -> Result<(), String> {
         match run {
-            NewRun::Scenario(config) => self.load(*config)?,
+            NewRun::Scenario(scenario) => self.load(*scenario)?,
             NewRun::Player(player) => self.player.replace(*player),
             NewRun::Exercise(exercise) => {
-                self.load(exercise.config())?;
+                self.load(exercise.initial_scenario())?;
                 self.player.open_exercise_at(exercise.assignment.file().at);
                 self.reset_for_scenario(Some(*exercise));
                 return Ok(());
@@ -110,7 +110,7 @@ impl Common {
         ui.takeover = Takeover::NotOffered;
         ui.forget_event();
 
-        panic_report::remember_seed(self.player.session().borrow().model().seed());
+        panic_report::remember_seed(self.player.session().borrow().model().seed);
         self.note_stale_address();
         self.run_change.get_or_insert(RunChange::Revised);
     }
@@ -122,8 +122,8 @@ impl Common {
 
     /// Replaces the run with `scenario`, or shows why that cannot start. Returns whether it has
     /// started. `name` is the scenario's file name, or empty.
-    pub fn begin_scenario(&mut self, scenario: Result<RunConfig, OpenError>, name: &str) -> bool {
-        let result = scenario.and_then(|config| Ok(self.replace_run(config.into())?));
+    pub fn begin_scenario(&mut self, scenario: Result<Scenario, OpenError>, name: &str) -> bool {
+        let result = scenario.and_then(|scenario| Ok(self.replace_run(scenario.into())?));
         result.map_err(|error| self.show_scenario_error(&error, name)).is_ok()
     }
 
@@ -171,12 +171,12 @@ impl Common {
         self.run_change = Some(RunChange::Opened(params));
     }
 
-    fn load(&mut self, config: RunConfig) -> Result<(), String> {
+    fn load(&mut self, scenario: Scenario) -> Result<(), String> {
         if self.is_shown {
-            return self.player.load(config);
+            return self.player.load(scenario);
         }
         // Undo must not lead to a run that was never shown.
-        self.player.replace(Player::new(config)?);
+        self.player.replace(Player::new(scenario)?);
         Ok(())
     }
 

@@ -8,7 +8,7 @@ use crate::state::draft::{DraftEdit, DraftId};
 use crate::state::{Command, Dialog, Layout, Pane, SelectedItem};
 use switchyard_api::clock::Time;
 use switchyard_api::cost;
-use switchyard_api::scenario::RunConfig;
+use switchyard_api::scenario::Scenario;
 use switchyard_view::library::{self, OpenError};
 use switchyard_view::panel::Tab;
 
@@ -30,12 +30,12 @@ impl Common {
             Command::RemoveBreakpoint(index) => self.player.remove_stop_condition(index),
 
             Command::OpenBuiltin(index) => {
-                if let Some(config) = library::builtin_config(index) {
-                    self.begin_scenario(Ok(config), "");
+                if let Some(scenario) = library::builtin_scenario(index) {
+                    self.begin_scenario(Ok(scenario), "");
                 }
             }
             Command::OpenDefaultWithWorkers(workers) => self.begin_scaled(workers),
-            Command::StartScenario(config, at) => self.begin_at(*config, at),
+            Command::StartScenario(scenario, at) => self.begin_at(*scenario, at),
             Command::OpenText(text) => self.apply_scenario_text(&text),
             Command::OpenFiles(files) => self.ask_job(Job::ReadFiles(files)),
             Command::OpenFile(name, bytes) => self.open_file(name, bytes),
@@ -161,15 +161,15 @@ impl Common {
 
     /// Starts the default scenario, resized to this number of workers.
     fn begin_scaled(&mut self, workers: u16) {
-        let config = RunConfig::from(switchyard_api::builtin::default_scenario());
-        let has_same_size = cost::worker_count(&config.scenario) == u32::from(workers);
+        let scenario = Scenario::from(switchyard_api::builtin::default_scenario());
+        let has_same_size = cost::worker_count(&scenario) == u32::from(workers);
         self.begin_scenario(
-            Ok(if has_same_size { config } else { cost::scale_config(config, workers) }),
+            Ok(if has_same_size { scenario } else { cost::scale_to_workers(scenario, workers) }),
             "",
         );
     }
 
-    fn begin_at(&mut self, scenario: RunConfig, at: Option<Time>) {
+    fn begin_at(&mut self, scenario: Scenario, at: Option<Time>) {
         self.ui_mut().dialog = Dialog::None;
         if self.begin_scenario(Ok(scenario), "")
             && let Some(at) = at
@@ -181,12 +181,12 @@ impl Common {
 
     /// Runs the scenario in the editor. Under the same title it is a new version of the same work.
     fn apply_scenario_text(&mut self, text: &str) {
-        let old = self.player.session().borrow().config().clone();
-        let result = library::parse(text).and_then(|config| {
-            if config.scenario.title == old.scenario.title {
-                self.reload_run(config.into()).map_err(OpenError::from)
+        let old = self.player.session().borrow().scenario().clone();
+        let result = library::parse(text).and_then(|scenario| {
+            if scenario.title == old.title {
+                self.reload_run(scenario.into()).map_err(OpenError::from)
             } else {
-                self.replace_run(config.into()).map_err(OpenError::from)
+                self.replace_run(scenario.into()).map_err(OpenError::from)
             }
         });
         if let Err(error) = result {

@@ -138,7 +138,7 @@ impl Headline {
         let frame = &scene.frame;
         let lang = scene.ui.lang;
         let workers = &frame.view.workers;
-        let has_failure_detector = frame.session().model().detect().is_some();
+        let has_failure_detector = frame.session().model().policies.detect.is_some();
         if let Some(down) = workers.iter().find(|worker| worker.health == Health::Crashed) {
             let message = lang.translate_with(
                 if !has_available_worker(&frame.view) {

@@ -3,7 +3,7 @@
 use crate::state::offer::{Offer, SaveCommand, Takeover};
 use crate::state::{Command, Scene};
 use crate::widgets::icons::icon;
-use switchyard_api::scenario::Intervention;
+use switchyard_api::scenario::Input;
 use switchyard_view::text::Text;
 use switchyard_view::wording::headline::describe_pending_faults;
 use yew::{Html, html};
@@ -50,7 +50,7 @@ fn takeover_offer(scene: &Scene) -> Option<Html> {
     if ui.takeover != Takeover::Offered || !is_free_play || frame.last_input().is_none() {
         return None;
     }
-    let cancel = Command::ApplyInput(Intervention::CancelFaults.into());
+    let cancel = Command::ApplyInput(Input::CancelFaults);
     let answers = [
         Answer { label: Text::PendingCancel, test_id: "cancel-script", command: cancel },
         Answer { label: Text::PendingKeep, test_id: "keep-script", command: Command::KeepScript },

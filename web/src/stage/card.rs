@@ -9,7 +9,7 @@ use crate::widgets::summary::item_summary;
 use std::cell::OnceCell;
 use switchyard_api::consensus::Role;
 use switchyard_api::exercise::MESSAGE_DELAY;
-use switchyard_api::scenario::{Input, Intervention};
+use switchyard_api::scenario::Input;
 use switchyard_api::view::{Health, MessageView};
 use switchyard_view::actions::find_action;
 use switchyard_view::frame::StageSide;
@@ -156,7 +156,7 @@ fn message_buttons(scene: &Scene, message: &MessageView) -> Html {
         return Html::default();
     }
     let id = message.id.0;
-    let delay = Intervention::DelayMessage { message: id, by: MESSAGE_DELAY };
+    let delay = Input::DelayMessage { message: id, by: MESSAGE_DELAY };
     html! {
         if !message.lost { { input_button(scene, DROP, Input::Drop(id)) }{ input_button(scene, DELAY, delay.into()) } }
     }

@@ -429,7 +429,7 @@ mod tests {
 
     #[test]
     fn the_end_key_reaches_the_result_after_the_last_task() {
-        let mut player = Player::new(builtin::config("convoy-fcfs").unwrap()).unwrap();
+        let mut player = Player::new(builtin::scenario("convoy-fcfs").unwrap()).unwrap();
         let press_end =
             |player: &mut Player| to_end(&ActionContext::new(&player.frame(), &Ui::default()));
         player.seek(Time(30_000_000));

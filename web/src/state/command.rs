@@ -19,7 +19,7 @@ use std::rc::Rc;
 use switchyard_api::clock::Time;
 use switchyard_api::ids::Seq;
 use switchyard_api::predicate::EventCategory;
-use switchyard_api::scenario::{Input, RunConfig};
+use switchyard_api::scenario::{Input, Scenario};
 use switchyard_api::script::Role;
 use switchyard_api::session::BranchId;
 use switchyard_view::own_raft::RaftAddress;
@@ -33,7 +33,7 @@ pub enum Command {
     /// Starts (`true`) or pauses playback.
     Play(bool),
     /// Starts a scenario, either playing or paused at the given time.
-    StartScenario(Box<RunConfig>, Option<Time>),
+    StartScenario(Box<Scenario>, Option<Time>),
     /// Steps forward by one event.
     Step,
     /// Steps back by one event.

@@ -15,7 +15,7 @@
 use super::storage::{Entry, Storage, Write};
 use std::rc::Rc;
 use switchyard_api::hint::truncate_for_message;
-use switchyard_api::scenario::RunConfig;
+use switchyard_api::scenario::Scenario;
 
 /// The maximum number of earlier versions. The oldest is dropped first.
 const EARLIER_MAX: usize = 8;
@@ -55,9 +55,9 @@ impl DraftId {
     }
 
     /// Names the edit of the scenario `config`.
-    pub fn scenario(config: &RunConfig, student: &str) -> Self {
-        let name = format!("scenario.{}", truncate_for_message(&config.scenario.title));
-        Self::edit_of(&name, student, &config.to_yaml())
+    pub fn scenario(scenario: &Scenario, student: &str) -> Self {
+        let name = format!("scenario.{}", truncate_for_message(&scenario.title));
+        Self::edit_of(&name, student, &scenario.to_yaml())
     }
 
     /// Returns the name of a draft that has always had the student's ID, so that the one without an

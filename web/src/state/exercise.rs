@@ -8,7 +8,7 @@ use switchyard_api::clock::Time;
 use switchyard_api::exercise::{
     Assignment, Design, Exercise, Grade, RuleViolation, design_in_code,
 };
-use switchyard_api::scenario::{RunConfig, Scenario, Step, from_text};
+use switchyard_api::scenario::{Scenario, Step, from_text};
 use switchyard_view::text::Lang;
 
 /// Local storage key for the completion codes (proofs of solved exercises) and the answers to
@@ -96,10 +96,10 @@ impl ActiveExercise {
     }
 
     /// Returns the run with which the attempt opens.
-    pub fn config(&self) -> RunConfig {
+    pub fn initial_scenario(&self) -> Scenario {
         self.design()
-            .and_then(|design| self.design_config(design))
-            .unwrap_or_else(|| self.assignment.config())
+            .and_then(|design| self.design_scenario(design))
+            .unwrap_or_else(|| self.scenario().clone())
     }
 
     /// Returns the student's design, if the exercise is a brief.
@@ -111,7 +111,7 @@ impl ActiveExercise {
     pub fn stored_design(&self, storage: &Storage) -> Option<Design> {
         let draft = Draft::read(storage, self.draft_id(DESIGN_KIND));
         let design = Design::try_from(from_text::<serde_json::Value>(draft.text()?).ok()?).ok()?;
-        self.design_config(&design).map(|_| design)
+        self.design_scenario(&design).map(|_| design)
     }
 
     /// Stores the student's design, so that it survives a reload.
@@ -131,21 +131,22 @@ impl ActiveExercise {
         }
     }
 
-    fn design_config(&self, design: &Design) -> Option<RunConfig> {
-        self.assignment.brief()?.config(design, self.scenario().seed).ok()
+    fn design_scenario(&self, design: &Design) -> Option<Scenario> {
+        self.assignment.brief()?.scenario(design, self.scenario().seed).ok()
     }
 
     /// Returns the attempt with the design that `config` runs: the present one, or after undo an
     /// earlier one.
-    fn with_design_of(&self, config: &RunConfig) -> Option<Self> {
+    fn with_design_of(&self, scenario: &Scenario) -> Option<Self> {
         // Another scenario is told apart by its goals, without building every earlier design.
-        if config.scenario.expect != self.scenario().expect {
+        if scenario.expect != self.scenario().expect {
             return None;
         }
 
         let brief = self.assignment.brief()?;
-        let seed = brief.seeds().into_iter().find(|seed| *seed == config.scenario.seed)?;
-        let is_run = |design: &&Design| brief.config(design, seed).is_ok_and(|run| run == *config);
+        let seed = brief.seeds().into_iter().find(|seed| *seed == scenario.seed)?;
+        let is_run =
+            |design: &&Design| brief.scenario(design, seed).is_ok_and(|run| run == *scenario);
         let design = self.design.iter().chain(&self.earlier_designs).find(is_run)?;
 
         let mut attempt = self.clone();
@@ -156,14 +157,12 @@ impl ActiveExercise {
     }
 
     /// Returns the attempt at this exercise that runs `config`, if `config` belongs to it.
-    pub fn attempt_in(&self, config: &RunConfig) -> Option<Self> {
+    pub fn attempt_in(&self, scenario: &Scenario) -> Option<Self> {
         if self.assignment.brief().is_some() {
-            return self.with_design_of(config);
+            return self.with_design_of(scenario);
         }
-        // The `additions` are the scenario keys added after the first release.
-        let is_own_run =
-            *self.assignment.additions() == config.additions && self.has_scenario(&config.scenario);
-        (is_own_run || self.is_attempted_in(config)).then(|| self.clone())
+        let is_own_run = self.has_scenario(scenario);
+        (is_own_run || self.is_attempted_in(scenario)).then(|| self.clone())
     }
 
     /// Returns whether `scenario` is that of the exercise. The title distinguishes an exercise from
@@ -172,18 +171,16 @@ impl ActiveExercise {
         self.scenario().title == scenario.title && self.scenario().eq_ignoring_description(scenario)
     }
 
-    /// Returns whether the configuration is this coding exercise's scenario, with any script and
+    /// Returns whether `scenario` is this coding exercise's scenario, with any script and
     /// seed.
-    fn is_attempted_in(&self, RunConfig { scenario, additions, .. }: &RunConfig) -> bool {
+    fn is_attempted_in(&self, scenario: &Scenario) -> bool {
         let attempt = self
             .assignment
             .coding()
             // The role is the kind of policy that the student's script implements.
             .and_then(|coding| Some((coding, scenario.policies.script(coding.role())?)));
-        let expected = attempt.map(|(coding, script)| coding.config(script, scenario.seed));
-        expected.is_some_and(|expected| {
-            expected.scenario.eq_ignoring_description(scenario) && expected.additions == *additions
-        })
+        let expected = attempt.map(|(coding, script)| coding.scenario(script, scenario.seed));
+        expected.is_some_and(|expected| expected.eq_ignoring_description(scenario))
     }
 
     /// Returns whether the student may apply another input of `kind`, as a script names it.
@@ -250,7 +247,7 @@ impl ActiveExercise {
 
     /// Returns the exercise's scenario.
     pub fn scenario(&self) -> &Scenario {
-        &self.assignment.exercise().scenario
+        self.assignment.scenario()
     }
 
     /// Returns whether applying a policy restarts the exercise. It does if no inputs or time

@@ -3,7 +3,7 @@
 
 use std::rc::Rc;
 use switchyard_api::jobs::{JobSet, SchedulingMethod, Settings};
-use switchyard_api::scenario::{RunConfig, ScenarioError};
+use switchyard_api::scenario::{Scenario, ScenarioError};
 use switchyard_view::frame::Frame;
 use switchyard_view::library;
 use switchyard_view::pictures::{
@@ -15,7 +15,7 @@ use switchyard_view::text::Lang;
 #[derive(Clone, Debug)]
 pub struct KnobState {
     /// The scenario as it was written.
-    pub base_config: Rc<RunConfig>,
+    pub base_scenario: Rc<Scenario>,
     /// Index of `base_config` among the built-in scenarios.
     pub builtin_index: Option<usize>,
     /// Index of the chosen value.
@@ -27,15 +27,15 @@ pub struct KnobState {
 // Compares scenarios by address, because one may have a million tasks and this runs on every frame.
 impl PartialEq for KnobState {
     fn eq(&self, other: &Self) -> bool {
-        Rc::ptr_eq(&self.base_config, &other.base_config) && self.choice == other.choice
+        Rc::ptr_eq(&self.base_scenario, &other.base_scenario) && self.choice == other.choice
     }
 }
 
 impl KnobState {
     /// Creates the state with value `choice` selected and no earlier outcomes.
-    pub fn new(base_config: RunConfig, builtin_index: Option<usize>, choice: usize) -> Self {
+    pub fn new(base_scenario: Scenario, builtin_index: Option<usize>, choice: usize) -> Self {
         Self {
-            base_config: Rc::new(base_config),
+            base_scenario: Rc::new(base_scenario),
             builtin_index,
             choice,
             tried_outcomes: Vec::new(),
@@ -49,12 +49,12 @@ impl KnobState {
 
     /// Returns the base scenario's knob with all its values.
     pub fn knob(&self, lang: Lang) -> Option<Knob> {
-        Knob::for_config(&self.base_config, lang)
+        Knob::for_scenario(&self.base_scenario, lang)
     }
 
     /// Returns the base scenario with the chosen value applied.
-    pub fn chosen_config(&self, knob: &Knob) -> Option<Result<RunConfig, ScenarioError>> {
-        Some(knob.choices.get(self.choice)?.apply_to(&self.base_config))
+    pub fn chosen_scenario(&self, knob: &Knob) -> Option<Result<Scenario, ScenarioError>> {
+        Some(knob.choices.get(self.choice)?.apply_to(&self.base_scenario))
     }
 
     /// Returns the token for a link, such as `metastable/1`. Returns `None` for a custom scenario,
@@ -65,17 +65,13 @@ impl KnobState {
 
     /// Parses a link's token. Links are untrusted and may come from another version, so the token
     /// is accepted only if it reproduces `config`.
-    pub fn from_link_token(token: &str, config: &RunConfig) -> Option<Self> {
+    pub fn from_link_token(token: &str, scenario: &Scenario) -> Option<Self> {
         let (key, choice) = token.split_once('/')?;
         let index = library::builtin_index(key)?;
-        let state = Self::new(library::builtin_config(index)?, Some(index), choice.parse().ok()?);
-        is_same_run(&state.chosen_config(&state.knob(Lang::En)?)?.ok()?, config).then_some(state)
+        let state = Self::new(library::builtin_scenario(index)?, Some(index), choice.parse().ok()?);
+        let chosen = state.chosen_scenario(&state.knob(Lang::En)?)?.ok()?;
+        chosen.eq_ignoring_description(scenario).then_some(state)
     }
-}
-
-/// Returns whether two configurations differ at most in their titles and summaries.
-pub fn is_same_run(a: &RunConfig, b: &RunConfig) -> bool {
-    a.additions == b.additions && a.scenario.eq_ignoring_description(&b.scenario)
 }
 
 /// Gives each discipline that `knob` offers the parameters that it has in a table of jobs with
@@ -85,7 +81,7 @@ fn adopt_table_settings(knob: &mut Knob, settings: Settings) {
     for (path, value) in knob.choices.iter_mut().flat_map(|choice| &mut choice.overrides) {
         if path == "policies.queue"
             && let Some(method) = SchedulingMethod::from_key(value)
-            && let Ok(policy) = serde_json::to_string(&set.config(method).scenario.policies.queue)
+            && let Ok(policy) = serde_json::to_string(&set.scenario(method).policies.queue)
         {
             *value = policy;
         }
@@ -138,7 +134,7 @@ impl KnobComparison {
                 || (Picture::of_kind(frame.picture_kind).knob)(frame.session().model(), lang);
             let mut knob = state.map_or_else(default_knob, |state| state.knob(lang));
             if let (Some(knob), Some(settings)) = (&mut knob, table_settings)
-                && JobSet::is_table_run(&frame.session().config().scenario)
+                && JobSet::is_table_run(&frame.session().scenario())
             {
                 adopt_table_settings(knob, Settings::from_link_value(settings));
             }

@@ -32,7 +32,6 @@ use switchyard_api::jobs::JobSet;
 use switchyard_api::jobs::table::format_micros;
 use switchyard_api::link::RunLink;
 use switchyard_api::order::Sort as _;
-use switchyard_api::scenario::RunConfig;
 use switchyard_api::scenario::Scenario;
 use switchyard_api::session::BranchTree;
 use switchyard_view::numbers::format_time;
@@ -107,7 +106,7 @@ impl ClosedTab {
 impl SavedRun {
     /// Creates the metadata for `run_link`.
     pub fn new(run_link: &RunLink, id: String, name: &str, now_ms: u64) -> Self {
-        let link = &run_link.link;
+        let link = &run_link;
         let branch_ends = link.tree.branches.iter().map(|branch| branch.known_until);
         Self {
             id,
@@ -207,7 +206,7 @@ pub fn unique_name(requested: &str, existing: &[SavedRun]) -> String {
 /// Returns whether the run has state that cannot be found elsewhere: manual changes, a custom
 /// scenario or lanes (sets of policies that are compared side by side).
 pub fn has_user_changes(run_link: &RunLink) -> bool {
-    let link = &run_link.link;
+    let link = &run_link;
     let is_untouched =
         link.tree.branches.len() == 1 && link.tree == BranchTree::single_branch(Vec::new());
     !is_untouched || !link.lanes.is_empty() || builtin_key(run_link).is_none()
@@ -235,9 +234,7 @@ fn title_of(scenario: &Scenario) -> String {
 }
 
 fn builtin_key(run_link: &RunLink) -> Option<&'static str> {
-    // `additions` holds the scenario's settings that are newer than the `Scenario` type.
-    let RunLink { link, additions, .. } = run_link;
-    builtin::key_of_config(&RunConfig::new(link.scenario.clone(), additions.clone()))
+    builtin::key_of(&run_link.scenario)
 }
 
 /// The result of looking for autosaves of closed tabs.
@@ -317,7 +314,7 @@ mod tests {
 
     fn entry(id: &str, name: &str, saved_at_ms: u64) -> SavedRun {
         SavedRun::new(
-            &RunLink::from_config(library::builtin_config(0).unwrap()),
+            &RunLink::from_scenario(library::builtin_scenario(0).unwrap()),
             id.to_owned(),
             name,
             saved_at_ms,
@@ -330,7 +327,7 @@ mod tests {
 
     #[test]
     fn saved_run_describes_the_run_and_round_trips() {
-        let mut session = Session::from_config(library::builtin_config(0).unwrap()).unwrap();
+        let mut session = Session::new(library::builtin_scenario(0).unwrap()).unwrap();
         session.seek(Time(9_000_000));
         session.seek(Time(3_000_000));
         session.apply_input(Input::Crash("w1".to_owned())).unwrap();
@@ -340,8 +337,8 @@ mod tests {
             entry.describe(Lang::En),
             ["at 0:03.000", "simulated until 0:09.000", "2 branches", "1 manual action"]
         );
-        assert_eq!(entry.localised_title(Lang::En), link.link.scenario.title);
-        assert_ne!(entry.localised_title(Lang::Zh), link.link.scenario.title);
+        assert_eq!(entry.localised_title(Lang::En), link.scenario.title);
+        assert_ne!(entry.localised_title(Lang::Zh), link.scenario.title);
         assert_eq!(SavedRun::parse(&entry.serialise()), Some(entry));
     }
 
@@ -368,13 +365,13 @@ mod tests {
 
     #[test]
     fn only_modified_or_custom_runs_are_worth_keeping() {
-        let mut session = Session::from_config(library::builtin_config(0).unwrap()).unwrap();
+        let mut session = Session::new(library::builtin_scenario(0).unwrap()).unwrap();
         session.seek(Time(3_000_000));
         assert!(!has_user_changes(&RunLink::from_session(&session)));
         session.apply_input(Input::Crash("w1".to_owned())).unwrap();
         assert!(has_user_changes(&RunLink::from_session(&session)));
-        let mut custom = RunLink::from_config(library::builtin_config(0).unwrap());
-        custom.link.scenario.seed += 1;
+        let mut custom = RunLink::from_scenario(library::builtin_scenario(0).unwrap());
+        custom.scenario.seed += 1;
         assert!(has_user_changes(&custom));
     }
 

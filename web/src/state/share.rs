@@ -43,7 +43,7 @@ pub fn replay_fragment_of(mut run_link: RunLink, player: &Player, ui: &Ui) -> Op
         return None;
     }
 
-    run_link.link.view.insert(REPLAY_PARAM.to_owned(), "1".to_owned());
+    run_link.view.insert(REPLAY_PARAM.to_owned(), "1".to_owned());
     Some(run_link.encode())
 }
 
@@ -92,18 +92,18 @@ fn link_without_playback(session: &Session, ui: &Ui) -> RunLink {
     ];
 
     let mut run_link = RunLink::from_session(session);
-    run_link.link.view = view_params
+    run_link.view = view_params
         .into_iter()
         .filter_map(|(key, value)| Some((key.to_owned(), value?)))
         .collect_ordered();
     for (key, value) in &ui.mode.link_params {
-        run_link.link.view.insert((*key).to_owned(), value.clone());
+        run_link.view.insert((*key).to_owned(), value.clone());
     }
     run_link
 }
 
 /// Adds the lanes of the race, and the knob (a setting that the scenario offers the user to vary).
-fn add_variants(RunLink { link, .. }: &mut RunLink, session: &Session, ui: &Ui) {
+fn add_variants(link: &mut RunLink, session: &Session, ui: &Ui) {
     for choice in ui.race.iter().flat_map(|race| &race.lane_choices) {
         let (policies, overrides) = choice.to_link(session.model());
         link.lanes.push(policies);
@@ -180,7 +180,7 @@ pub fn ui_for(request: &ViewRequest, player: &Player) -> Ui {
         selected_event: param("event").and_then(|value| value.parse().ok()).map(Seq),
         presentation: param("present")
             .map(|value| Presentation { dark: value == "dark", blank: false }),
-        knob: param("knob").and_then(|value| KnobState::from_link_token(value, session.config())),
+        knob: param("knob").and_then(|value| KnobState::from_link_token(value, session.scenario())),
         table_settings: param(TABLE_PARAM).map(str::to_owned),
         race: request.lanes.clone().map(Race::new),
         ..Ui::default()
@@ -201,7 +201,7 @@ mod tests {
     use crate::state::selection::SelectedItem;
     use switchyard_api::clock::{Duration, Time};
     use switchyard_api::ids::NodeId;
-    use switchyard_api::link;
+
     use switchyard_api::scenario::Input;
     use switchyard_view::embed;
     use switchyard_view::library;
@@ -220,7 +220,7 @@ mod tests {
 
     #[test]
     fn link_restores_the_run_and_its_time() {
-        let mut player = Player::new(library::builtin_config(0).unwrap()).unwrap();
+        let mut player = Player::new(library::builtin_scenario(0).unwrap()).unwrap();
         player.seek(Time(4_000_000));
         let node = player.view().workers[0].name.clone();
         player.apply_input(Input::Crash(node)).unwrap();
@@ -240,7 +240,7 @@ mod tests {
     #[test]
     fn a_link_for_somebody_else_replays_the_inputs_without_calling_them_theirs() {
         let mut player =
-            Player::new(switchyard_api::builtin::config("raft-sandbox").unwrap()).unwrap();
+            Player::new(switchyard_api::builtin::scenario("raft-sandbox").unwrap()).unwrap();
         player.seek(Time(4_000_000));
         assert_eq!(replay_fragment(&player), None);
         player.apply_input(Input::Crash("n2".to_owned())).unwrap();
@@ -290,9 +290,9 @@ mod tests {
     #[test]
     fn a_link_keeps_the_knob_if_that_leads_to_its_run() {
         let index = library::builtins().position(|(key, _)| key == "metastable");
-        let knob = KnobState::new(library::builtin_config(index.unwrap()).unwrap(), index, 1);
+        let knob = KnobState::new(library::builtin_scenario(index.unwrap()).unwrap(), index, 1);
         let player =
-            Player::new(knob.chosen_config(&knob.knob(Lang::En).unwrap()).unwrap().unwrap())
+            Player::new(knob.chosen_scenario(&knob.knob(Lang::En).unwrap()).unwrap().unwrap())
                 .unwrap();
         for (choice, expected) in [(1, Some("metastable/1")), (2, None), (99, None)] {
             let ui = Ui { knob: Some(KnobState { choice, ..knob.clone() }), ..Ui::default() };
@@ -303,7 +303,7 @@ mod tests {
 
     #[test]
     fn link_restores_breakpoints_and_speed() {
-        let mut player = Player::new(library::builtin_config(0).unwrap()).unwrap();
+        let mut player = Player::new(library::builtin_scenario(0).unwrap()).unwrap();
         for condition in ["two leaders", "queue of w1 > 3"] {
             player.stop_when(condition).unwrap();
         }
@@ -315,7 +315,7 @@ mod tests {
 
     #[test]
     fn address_and_saved_run_keep_twelve_long_breakpoints_in_order() {
-        let mut player = Player::new(library::builtin_config(0).unwrap()).unwrap();
+        let mut player = Player::new(library::builtin_scenario(0).unwrap()).unwrap();
         let long = |limit| format!("{}queue of w1 > {limit}", "two leaders and ".repeat(5));
         let conditions: Vec<_> = (0..12).map(long).collect();
         for condition in &conditions {
@@ -341,7 +341,7 @@ mod tests {
 
     #[test]
     fn a_link_opens_the_same_race() {
-        let player = Player::new(library::builtin_config(0).unwrap()).unwrap();
+        let player = Player::new(library::builtin_scenario(0).unwrap()).unwrap();
         let original = LaneChoice::from_model(player.session().borrow().model());
         let mut other = original.clone();
         other.policies.queue = switchyard_api::policy::Policy::new("sjf").unwrap();
@@ -364,7 +364,7 @@ mod tests {
         let race = Some(Race::new(choices));
         let fragment = fragment_of(&player, &Ui { race: race.clone(), ..Ui::default() });
         assert_eq!(open_fragment(&fragment).unwrap().ui.race, race);
-        let link = link::decode(&fragment).unwrap();
+        let link = RunLink::decode(&fragment).unwrap();
         let names: Vec<_> = switchyard_api::race::settings_from_link(&link.lanes, &link.lane_sets)
             .into_iter()
             .map(|lane| lane.name)
@@ -374,7 +374,7 @@ mod tests {
 
     #[test]
     fn truncated_link_is_rejected() {
-        let player = Player::new(library::builtin_config(0).unwrap()).unwrap();
+        let player = Player::new(library::builtin_scenario(0).unwrap()).unwrap();
         let fragment = fragment_of(&player, &Ui::default());
         assert!(open_fragment(&fragment[..fragment.len() / 2]).is_err());
         assert!(open_fragment("nonsense").is_err());
@@ -382,9 +382,9 @@ mod tests {
 
     #[test]
     fn diverging_replay_reports_the_divergence_point() {
-        let mut player = Player::new(library::builtin_config(0).unwrap()).unwrap();
+        let mut player = Player::new(library::builtin_scenario(0).unwrap()).unwrap();
         player.seek(Time(20_000_000));
-        let mut link = link::decode(&fragment_of(&player, &Ui::default())).unwrap();
+        let mut link = RunLink::decode(&fragment_of(&player, &Ui::default())).unwrap();
         link.fingerprint = Some(1);
         // The marks are intermediate hashes of the events, which locate a divergence.
         link.marks[3].hash ^= 1;

@@ -321,7 +321,7 @@ impl Ui {
     pub fn title(&self, frame: &Frame) -> String {
         let lang = self.lang;
         let session = frame.session();
-        let title = Some(session.model().title()).filter(|title| !title.is_empty());
+        let title = Some(session.scenario().title.as_str()).filter(|title| !title.is_empty());
         (self.mode.title.as_deref())
             .or_else(|| self.exercise.as_ref()?.title(lang))
             .or_else(|| scenario_title(lang, self.base_builtin_key()?))

@@ -109,7 +109,7 @@ pub fn protocol_button(scene: &Scene) -> Html {
     if scene.ui.embed.is_some() || scene.ui.exercise.is_some() {
         return Html::default();
     }
-    let name = match (scene.frame.protocol_frames.len(), scene.frame.session().model().control()) {
+    let name = match (scene.frame.protocol_frames.len(), &scene.frame.session().model().control) {
         (0, Some(control)) => protocol_name(control, scene.ui.lang).to_owned(),
         (count, _) => scene.translate_with(Text::ProtocolsCompared, &[&count.to_string()]),
     };
@@ -169,7 +169,7 @@ pub fn scenario_headline_text(scene: &Scene) -> String {
         return headline.to_owned();
     }
     let text = full_scenario_summary(scene);
-    let title = scene.frame.session().model().title().to_owned();
+    let title = scene.frame.session().model().title.to_owned();
     if !text.is_empty() {
         first_sentence(scene.ui.lang, &text).to_owned()
     } else if scene.ui.is_sandbox {
@@ -194,7 +194,7 @@ pub fn description(scene: &Scene) -> String {
 
 /// Returns the scenario's full summary, translated if the scenario is built in.
 pub fn full_scenario_summary(scene: &Scene) -> String {
-    let untranslated = || scene.frame.session().model().summary().to_owned();
+    let untranslated = || scene.frame.session().model().summary.to_owned();
     builtin_key(scene)
         .and_then(|key| scenario_summary(scene.ui.lang, key))
         .map_or_else(untranslated, str::to_owned)

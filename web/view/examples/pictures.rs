@@ -16,7 +16,7 @@
 
 use std::{env, error::Error, fs, path::Path};
 use switchyard_api::scenario::model::Model;
-use switchyard_api::{builtin, clock::Time, scenario::RunConfig, subject::PictureKind};
+use switchyard_api::{builtin, clock::Time, scenario::Scenario, subject::PictureKind};
 use switchyard_diagram::svg::{Colour, ColourScheme, SvgBuilder, TextStyle};
 use switchyard_view::pictures::{Canvas, Picture};
 use switchyard_view::{frame::Frame, player::Player, text::Lang};
@@ -62,7 +62,7 @@ fn main() -> Result<(), Box<dyn Error>> {
     Ok(())
 }
 
-fn frame_at(scenario: RunConfig, seconds: Option<f64>) -> Result<Frame, Box<dyn Error>> {
+fn frame_at(scenario: Scenario, seconds: Option<f64>) -> Result<Frame, Box<dyn Error>> {
     let mut player = Player::new(scenario)?;
     player.seek(seconds.map_or(Time::NEVER, |at| Time((at * 1e6) as u64)));
     if seconds.is_none() {
@@ -82,24 +82,24 @@ fn render(picture: Picture, canvas: &Canvas, colour_scheme: ColourScheme, title:
     svg.finish(size, Colour::StageBackground, canvas.lang.tag(), title, "")
 }
 
-fn scenarios(name: &str) -> Result<Vec<(String, RunConfig)>, Box<dyn Error>> {
+fn scenarios(name: &str) -> Result<Vec<(String, Scenario)>, Box<dyn Error>> {
     if let Some(stem) = Path::new(name).file_stem()
         && Path::new(name).is_file()
     {
         return Ok(vec![(
             stem.to_string_lossy().into_owned(),
-            RunConfig::parse(&fs::read_to_string(name)?)?,
+            Scenario::parse(&fs::read_to_string(name)?)?,
         )]);
     }
 
-    if let Some(scenario) = builtin::config(name) {
+    if let Some(scenario) = builtin::scenario(name) {
         return Ok(vec![(name.to_owned(), scenario)]);
     }
 
-    let of_kind: Vec<_> = builtin::ALL_SCENARIOS
+    let of_kind: Vec<_> = builtin::SCENARIOS
         .iter()
-        .filter_map(|(key, _)| Some(((*key).to_owned(), builtin::config(key)?)))
-        .filter(|(_, config)| PictureKind::from_model(&Model::new(config)).key() == name)
+        .filter_map(|(key, _)| Some(((*key).to_owned(), builtin::scenario(key)?)))
+        .filter(|(_, scenario)| PictureKind::from_model(&Model::new(scenario)).key() == name)
         .collect();
     if of_kind.is_empty() {
         return Err(

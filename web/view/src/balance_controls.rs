@@ -2,8 +2,7 @@
 
 use crate::frame::Frame;
 use switchyard_api::dist::Arrivals;
-use switchyard_api::scenario::model::ArrivalProcess;
-use switchyard_api::scenario::{All, Input, Intervention, NodeSpec, Slow, Submit};
+use switchyard_api::scenario::{All, Input, LoadChange, NodeSpec, Slow, Submit};
 use switchyard_api::view::{Health, WorkerView};
 
 /// The stops of the slider for the load, in percent of the scenario's arrival rate.
@@ -50,13 +49,12 @@ impl Load {
 
             let can_send = world.can_source_send(index);
             load.is_adjustable |= can_send;
-            if can_send && source.start() <= frame.view.now {
+            if can_send && source.start <= frame.view.now {
                 load.rate += rate;
             }
             load.is_varying |= matches!(
-                source.arrivals()?,
-                ArrivalProcess::Table(_)
-                    | ArrivalProcess::Basic(Arrivals::Bursty { .. } | Arrivals::Diurnal { .. })
+                source.arrivals.as_ref()?,
+                Arrivals::Table(_) | Arrivals::Bursty { .. } | Arrivals::Diurnal { .. }
             );
         }
         (written > 0.0).then(|| Self { percent: (100.0 * scaled / written + 0.5) as u32, ..load })
@@ -71,7 +69,7 @@ impl Load {
 
 /// Returns the input that sets the load of all sources to the slider's stop with this `index`.
 pub fn set_load(index: usize) -> Option<Input> {
-    Some(Intervention::SetLoad { percent: *LOAD_PERCENTS.get(index)?, class: None }.into())
+    Some(Input::SetLoad(LoadChange { percent: *LOAD_PERCENTS.get(index)?, class: None }))
 }
 
 /// Returns the workers that are neither drained nor removed. They may be down.

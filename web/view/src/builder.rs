@@ -35,7 +35,7 @@ pub use setting::{Change, Choice, Control, Refusal, Setting, with_unit};
 pub use system::{CapacityVariable, Tier, TieredSystem, UI_CONTROLS_MAX};
 
 use crate::text::Text;
-use switchyard_api::scenario::RunConfig;
+use switchyard_api::scenario::Scenario;
 
 /// A starting scenario for a new system.
 pub struct Template {
@@ -67,10 +67,10 @@ pub const TEMPLATES: [Template; 3] = [
 ];
 
 impl Template {
-    pub fn config(&self, title: &str) -> RunConfig {
-        let mut config = RunConfig::parse(self.yaml).expect("a test reads every template");
-        title.clone_into(&mut config.scenario.title);
-        config
+    pub fn scenario(&self, title: &str) -> Scenario {
+        let mut scenario = Scenario::parse(self.yaml).expect("a test reads every template");
+        title.clone_into(&mut scenario.title);
+        scenario
     }
 }
 

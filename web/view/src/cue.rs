@@ -72,8 +72,8 @@ const EXERCISE_TASKS_MAX: usize = 24;
 /// Returns whether `model` is a textbook scheduling exercise, with only a few explicitly listed
 /// tasks.
 pub(crate) fn is_textbook_exercise(model: &Model) -> bool {
-    let tasks = model.sources().map(|source| source.tasks().len());
-    let all_listed = model.sources().all(|source| !source.tasks().is_empty());
+    let tasks = model.sources().map(|source| source.tasks.len());
+    let all_listed = model.sources().all(|source| !source.tasks.is_empty());
     all_listed && (2..=EXERCISE_TASKS_MAX).contains(&tasks.sum())
 }
 

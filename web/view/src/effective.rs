@@ -10,9 +10,7 @@ mod tests;
 use crate::program::Program;
 use std::cell::LazyCell;
 use switchyard_api::scenario::model::{Model, PolicyKey};
-use switchyard_api::scenario::{
-    Input, Policies, RunConfig, Scenario, ScenarioError, override_pairs,
-};
+use switchyard_api::scenario::{Input, Policies, Scenario, ScenarioError, override_pairs};
 use switchyard_api::script::{Role, Script};
 use switchyard_api::session::Session;
 use switchyard_api::view::{PolicyView, View};
@@ -43,14 +41,13 @@ pub fn script<'a>(model: &'a Model, role: Role) -> Option<&'a Script> {
         Role::Queue => model.queue().value.script(),
         Role::Balance => model.balance().value.script(),
         Role::Retry => model.retry().value.as_ref()?.script(),
-        _ => model.default_policies().script(role),
+        _ => model.policies.script(role),
     }
 }
 
-/// Returns `config` with `scenario`, which has another policy for `role` under `policies`. If no
+/// Returns `changed`, which is `scenario` with another policy for `role` under `policies`. If no
 /// source would follow that policy, it replaces the main policy instead.
-pub fn with_policy_from(config: &RunConfig, scenario: Scenario, role: Role) -> RunConfig {
-    let changed = config.with_scenario(scenario);
+pub fn with_policy_from(scenario: &Scenario, changed: Scenario, role: Role) -> Scenario {
     let model = Model::new(&changed);
     let Some(key) = PolicyKey::for_role(role).filter(|key| model.tiers().is_overridden(*key))
     else {
@@ -58,9 +55,9 @@ pub fn with_policy_from(config: &RunConfig, scenario: Scenario, role: Role) -> R
     };
 
     let mut moved = changed.clone();
-    key.copy(&config.scenario.policies, &mut moved.scenario.policies);
+    key.copy(&scenario.policies, &mut moved.policies);
     for index in model.source(0).policy_origins(key).into_iter().flatten() {
-        key.set_in_source(&mut moved, index, Some(model.default_policies()));
+        key.set_in_source(&mut moved.workload[index], Some(&model.policies));
     }
     // An invalid script stays under `policies`, where the run's validation reports it.
     if moved.check().is_ok() { moved } else { changed }
@@ -68,18 +65,18 @@ pub fn with_policy_from(config: &RunConfig, scenario: Scenario, role: Role) -> R
 
 /// Returns the configuration to run instead of applying `input`, if that would change a policy
 /// which every source overrides. No input can change a source's own policy.
-pub fn config_for_input(
+pub fn scenario_for_input(
     session: &Session,
     input: &Input,
-) -> Option<Result<RunConfig, ScenarioError>> {
+) -> Option<Result<Scenario, ScenarioError>> {
     Program::current().override_sources?(session, input)
 }
 
-/// Implements [`config_for_input`] for the programs whose sources can have their own policies.
+/// Implements [`scenario_for_input`] for the programs whose sources can have their own policies.
 pub(crate) fn override_sources(
     session: &Session,
     input: &Input,
-) -> Option<Result<RunConfig, ScenarioError>> {
+) -> Option<Result<Scenario, ScenarioError>> {
     let model = session.model();
     let current = model.main_policies();
     let mut changed = current.clone();
@@ -87,15 +84,15 @@ pub(crate) fn override_sources(
     let key = overridden_keys(model).find(|key| key.to_json(&changed) != key.to_json(&current))?;
 
     // Earlier inputs have copied the source's timeout, and would bring it back once it is removed.
-    let mut config = session.to_config();
+    let mut scenario = session.to_scenario();
     if key == PolicyKey::Timeout {
-        for step in &mut config.scenario.script {
+        for step in &mut scenario.script {
             if let Input::SetClient(client) = &mut step.input {
                 client.timeout = None;
             }
         }
     }
-    Some(config.into_overridden(&override_pairs(&policy_overrides(model, &changed))))
+    Some(scenario.into_overridden(&override_pairs(&policy_overrides(model, &changed))))
 }
 
 /// Returns the overrides that make `policies` the main policies of `model`.
@@ -117,7 +114,7 @@ pub(crate) fn split_policies(
         let json = key.to_json(policies);
         // A source whose key is removed follows `policies`, which must then lack it too.
         if json != "null" {
-            key.copy(model.default_policies(), &mut defaults);
+            key.copy(&model.policies, &mut defaults);
         }
         if json != key.to_json(&current) {
             for path in source_paths(model, key) {
@@ -131,17 +128,17 @@ pub(crate) fn split_policies(
 /// Returns the main policies of `config` with the section `defaults` and with `overrides`. This is
 /// the inverse of [`split_policies`].
 pub(crate) fn join_policies(
-    config: &RunConfig,
+    scenario: &Scenario,
     defaults: Policies,
     overrides: &[(String, String)],
 ) -> Result<Policies, ScenarioError> {
-    if overridden_keys(&Model::new(config)).next().is_none() {
+    if overridden_keys(&Model::new(scenario)).next().is_none() {
         return Ok(defaults);
     }
 
     let mut all = vec![("policies".to_owned(), to_json(&defaults))];
     all.extend_from_slice(overrides);
-    Ok(Model::new(&config.clone().into_overridden(&override_pairs(&all))?).main_policies())
+    Ok(Model::new(&scenario.clone().into_overridden(&override_pairs(&all))?).main_policies())
 }
 
 /// Returns `overrides` without those that set the main policies of `model`.

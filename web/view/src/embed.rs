@@ -24,7 +24,7 @@ use crate::theme::Theme;
 use switchyard_api::clock::{Duration, Time};
 use switchyard_api::exercise::{Assignment, beat};
 use switchyard_api::link::{self, RunLink};
-use switchyard_api::scenario::RunConfig;
+use switchyard_api::scenario::Scenario;
 use switchyard_api::subject::PictureKind;
 use switchyard_api::{builtin, hint};
 use switchyard_text::{Message, message, suggestion_suffix, with_bilingual_error};
@@ -271,9 +271,9 @@ impl EmbedOptions {
     pub fn has_script(&self) -> bool {
         let exercise = self.exercise.as_deref().and_then(|text| Assignment::parse(text).ok());
         exercise.is_some_and(|assignment| {
-            assignment.coding().is_some() || assignment.config().has_script()
+            assignment.coding().is_some() || assignment.scenario().has_script()
         }) || RunLink::decode(&self.scenario).is_ok_and(|run_link| run_link.has_script())
-            || self.config().is_ok_and(|config| config.has_script())
+            || self.scenario().is_ok_and(|scenario| scenario.has_script())
     }
 
     /// Returns whether the run is that of a link. An exercise accepts only a link to its own
@@ -287,45 +287,45 @@ impl EmbedOptions {
             return true;
         };
         let assignment = assignment.for_student(self.student.as_deref().unwrap_or_default());
-        assignment.config().scenario == run_link.link.scenario
+        *assignment.scenario() == run_link.scenario
     }
 
     /// Opens the scenario, or that of the exercise, at its starting time.
     fn open_scenario(&self) -> Result<Player, Message> {
         // A level of "Can you beat the scheduler?" has runs of its own.
         let exercise = self.exercise.as_ref().filter(|key| beat::index_of(key).is_none());
-        let (config, exercise_start) = match exercise {
+        let (scenario, exercise_start) = match exercise {
             Some(text) => {
                 let assignment = with_bilingual_error(|| Assignment::parse(text))?
                     .for_student(self.student.as_deref().unwrap_or_default());
-                (assignment.config(), Some(assignment.file().at))
+                (assignment.scenario().clone(), Some(assignment.file().at))
             }
-            None => (self.config()?, None),
+            None => (self.scenario()?, None),
         };
         if let Some(at) = self.at.or(exercise_start) {
-            let mut run_link = RunLink::from_config(config);
-            run_link.link.at = at;
+            let mut run_link = RunLink::from_scenario(scenario);
+            run_link.at = at;
             return Player::open(run_link).map_err(Message::verbatim);
         }
-        let mut player = Player::new(config).map_err(Message::verbatim)?;
+        let mut player = Player::new(scenario).map_err(Message::verbatim)?;
         // Seeking includes the events at the opening time, so a paused figure is not empty.
         player.seek(player.target_time());
         Ok(player)
     }
 
-    fn config(&self) -> Result<RunConfig, Message> {
+    fn scenario(&self) -> Result<Scenario, Message> {
         let program = Program::current();
         let text = self.scenario.trim();
         let key = match text {
             "" if self.story.is_some() => program.scenario_before_story,
-            "" => builtin::ALL_TITLES[0].0,
+            "" => builtin::TITLES[0].0,
             _ => text,
         };
         let is_key = key.bytes().all(|byte| byte.is_ascii_alphanumeric() || byte == b'-');
         if is_key || !program.checks_scenarios {
-            let keys: Vec<_> = builtin::ALL_TITLES.iter().map(|(key, _)| *key).collect();
+            let keys: Vec<_> = builtin::TITLES.iter().map(|(key, _)| *key).collect();
             let suggestion = suggestion_suffix(hint::nearest_word(key, &keys));
-            return builtin::config(key).ok_or_else(|| {
+            return builtin::scenario(key).ok_or_else(|| {
                 message!(
                     "there is no built-in scenario {:?}{suggestion}",
                     "没有内置场景“{}”{suggestion}",
@@ -333,7 +333,7 @@ impl EmbedOptions {
                 )
             });
         }
-        with_bilingual_error(|| RunConfig::parse(text))
+        with_bilingual_error(|| Scenario::parse(text))
     }
 }
 
@@ -423,8 +423,8 @@ mod tests {
 
     #[test]
     fn a_link_gives_way_to_a_starting_time_and_to_an_exercise() {
-        let mut run_link = RunLink::from_config(builtin::config("convoy-fcfs").unwrap());
-        run_link.link.at = Time(5_000_000);
+        let mut run_link = RunLink::from_scenario(builtin::scenario("convoy-fcfs").unwrap());
+        run_link.at = Time(5_000_000);
         let link = run_link.encode();
         let view = |pairs: &[(&str, &str)]| read(pairs).unwrap().open().unwrap().0.view();
 
@@ -439,7 +439,7 @@ mod tests {
         let defaults = read(&[]).unwrap();
         assert_eq!(defaults.layout, EmbedLayout::WHOLE_CLUSTER);
         assert_eq!(
-            defaults.open().unwrap().0.session().borrow().model().title(),
+            defaults.open().unwrap().0.session().borrow().model().title,
             builtin::scenario("playground").unwrap().title
         );
 

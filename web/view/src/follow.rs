@@ -128,7 +128,7 @@ pub(crate) fn followed_write(frame: &Frame) -> Option<char> {
         Some(input) if input.target_message().is_none() => None,
         _ if frame.follows_scenario => {
             let session = frame.session();
-            let past = session.model().script().iter().filter(|step| step.at <= frame.view.now);
+            let past = session.model().script.iter().filter(|step| step.at <= frame.view.now);
             let writes = past.filter(|step| letter(step).is_some());
             letter(writes.max_by_key(|step| step.at)?)
         }
@@ -140,7 +140,7 @@ pub(crate) fn followed_write(frame: &Frame) -> Option<char> {
 /// are several.
 pub(crate) fn write_sent_at(frame: &Frame, at: Time) -> Option<char> {
     let session = frame.session();
-    let steps = session.model().script().iter().chain(session.inputs());
+    let steps = session.model().script.iter().chain(session.inputs());
     let mut letters = steps.filter(|step| step.at == at).filter_map(letter);
     let first = letters.next();
     if letters.next().is_some() { None } else { first }

@@ -31,7 +31,7 @@ use std::rc::Rc;
 use switchyard_api::clock::Time;
 use switchyard_api::consensus::Role;
 use switchyard_api::ids::{ClassId, ContainerId, NodeId, ReplicaId, ServiceId, TaskId};
-use switchyard_api::scenario::{Input, Intervention, Note, Step};
+use switchyard_api::scenario::{Input, Note, Step};
 use switchyard_api::session::{BranchId, BranchPoint, BranchView, Session, UserAction, ViewDiff};
 use switchyard_api::subject::PictureKind;
 use switchyard_api::trace::{Invariant, Trace};
@@ -200,7 +200,7 @@ impl FrameData {
 /// Returns the latest input of `session` up to `now`, other than the cancelling of faults.
 pub(crate) fn last_step(session: &Session, now: Time) -> Option<&Step> {
     let mut past = session.inputs().iter().filter(|step| step.at <= now);
-    past.rfind(|step| step.input.intervention() != Some(Intervention::CancelFaults))
+    past.rfind(|step| step.input != Input::CancelFaults)
 }
 
 /// A branch that is compared with the current one at the same time.
@@ -354,12 +354,12 @@ impl Frame {
         let (class, at, earlier_count) = self.timeline.arrival(id)?;
         let session = self.session();
         let class = &self.view.classes.get(class.index())?.name;
-        let sources = session.model().sources();
+        let sources = session.scenario().workload.iter();
         let listed = sources.flat_map(|source| {
             source
-                .tasks()
+                .tasks
                 .iter()
-                .map(move |task| (task.class.as_deref().unwrap_or(source.class()), task))
+                .map(move |task| (task.class.as_deref().unwrap_or(&source.class), task))
         });
         let mut matching =
             listed.filter(|(task_class, task)| *task_class == class && task.arrival == at);
@@ -394,7 +394,7 @@ impl Frame {
     pub fn class_name(&self, lang: Lang, id: ClassId) -> String {
         let session = self.session();
         let translated_name =
-            |class: &ClassView| class_name(lang, session.model().title(), &class.name).to_owned();
+            |class: &ClassView| class_name(lang, &session.model().title, &class.name).to_owned();
         self.view.classes.get(id.index()).map_or_else(|| id.to_string(), translated_name)
     }
 

@@ -15,7 +15,7 @@ use crate::player::Player;
 use std::rc::Rc;
 use switchyard_api::clock::{Duration, Time};
 use switchyard_api::exercise::{Assignment, Grade, Level, RuleViolation};
-use switchyard_api::scenario::{Input, Problem, RunConfig, Step};
+use switchyard_api::scenario::{Input, Problem, Scenario, Step};
 use switchyard_api::session::{AdvanceOutcome, Session, Watch};
 
 /// A level and the turns that have been taken in it.
@@ -185,12 +185,13 @@ impl Game {
 
     /// Returns the level's run with all moves, at the end of the last turn.
     fn replay(&self) -> Session {
-        self.replay_in(self.assignment.config()).expect("the grade has already run the scenario")
+        self.replay_in(self.assignment.scenario().clone())
+            .expect("the grade has already run the scenario")
     }
 
     /// Returns the run of `config`, which must equal the level's up to the end of the last turn.
-    fn replay_in(&self, config: RunConfig) -> Result<Session, Problem> {
-        let mut session = Session::from_config(config)?;
+    fn replay_in(&self, scenario: Scenario) -> Result<Session, Problem> {
+        let mut session = Session::new(scenario)?;
         for Step { at, input } in self.moves() {
             session.seek(Time(at.0 - 1));
             // The same run has accepted the move before.

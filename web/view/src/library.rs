@@ -6,11 +6,11 @@
 use crate::text::{Lang, SCENARIO_GROUPS, Text, scenario_group};
 use serde::{Deserialize, Serialize};
 use std::borrow::Cow;
-use switchyard_api::builtin::{self, ALL_TITLES};
+use switchyard_api::builtin::{self, TITLES};
 use switchyard_api::exercise::Assignment;
 use switchyard_api::import::Format;
 use switchyard_api::import::table::ColumnMap;
-use switchyard_api::scenario::{RunConfig, Scenario, ScenarioError};
+use switchyard_api::scenario::{Scenario, ScenarioError};
 use switchyard_api::{cost, import, link, script};
 
 /// The key of the scenario that the playground opens with. Embeds and the command line that name no
@@ -51,7 +51,7 @@ impl From<ScenarioError> for OpenError {
 
 /// Returns the key and title of every built-in scenario, starting with the default one.
 pub fn builtins() -> impl Iterator<Item = (&'static str, &'static str)> {
-    ALL_TITLES.iter().copied()
+    TITLES.iter().copied()
 }
 
 /// Returns the index of the built-in scenario with `key`.
@@ -71,18 +71,14 @@ pub fn is_introduction(index: usize) -> bool {
 }
 
 /// Returns the built-in scenario at `index`, or the default one if `index` is out of range.
-pub fn builtin_config(index: usize) -> Option<RunConfig> {
-    builtin::config(ALL_TITLES.get(index).or(ALL_TITLES.first())?.0)
+pub fn builtin_scenario(index: usize) -> Option<Scenario> {
+    builtin::scenario(TITLES.get(index).or(TITLES.first())?.0)
 }
 
 /// Returns the index of `config` among the built-in scenarios, if it is an unmodified one.
-pub fn builtin_index_of(config: &RunConfig) -> Option<usize> {
-    let has_same_additions = |key: &&str| {
-        // The `additions` are the scenario keys added after the first release.
-        builtin::config(key).is_some_and(|builtin| builtin.additions == config.additions)
-    };
+pub fn builtin_index_of(scenario: &Scenario) -> Option<usize> {
     // `origin_of` finds the built-in scenario that has the same title and runs identically.
-    let key = builtin::origin_of(&config.scenario).filter(has_same_additions)?;
+    let key = builtin::origin_of(&scenario)?;
     builtin_index(key)
 }
 
@@ -107,12 +103,10 @@ pub fn worker_count_of(scenario: &Scenario) -> Option<u16> {
 /// size.
 pub fn worker_count_if_default_scenario(scenario: &Scenario) -> Option<u16> {
     let workers = worker_count_of(scenario)?;
-    let default = builtin_config(0)?.scenario;
+    let default = builtin_scenario(0)?;
     (default.title == scenario.title
         && (default.eq_ignoring_description(scenario)
-            || cost::scale_config(default.into(), workers)
-                .scenario
-                .eq_ignoring_description(scenario)))
+            || cost::scale_to_workers(default.into(), workers).eq_ignoring_description(scenario)))
     .then_some(workers)
 }
 
@@ -120,14 +114,14 @@ pub fn worker_count_if_default_scenario(scenario: &Scenario) -> Option<u16> {
 ///
 /// # Errors
 /// Returns an error that describes the first problem in `text`.
-pub fn parse(text: &str) -> Result<RunConfig, OpenError> {
-    Ok(RunConfig::parse(text)?)
+pub fn parse(text: &str) -> Result<Scenario, OpenError> {
+    Ok(Scenario::parse(text)?)
 }
 
-pub use switchyard_api::import::ImportedConfig;
+pub use switchyard_api::import::Imported;
 
 /// The result of reading a file.
-pub type OpenResult = Result<ImportedConfig, OpenError>;
+pub type OpenResult = Result<Imported, OpenError>;
 
 /// Reads a file in any supported format, or as a table if `columns` is given. Only the web worker
 /// calls this, which keeps the importers out of the page's binary.
@@ -142,7 +136,7 @@ pub fn open(name: &str, bytes: &[u8], columns: Option<&ColumnMap>) -> OpenResult
     Ok(if columns.is_some() || is_table() {
         import::open_table_with_columns(name, bytes, columns.unwrap_or(&ColumnMap::default()))?
     } else {
-        import::open_config(None, name, bytes, &|_| None)?
+        import::open_with_loader(None, name, bytes, &|_| None)?
     })
 }
 
@@ -160,7 +154,7 @@ pub fn open_without_worker(
         Format::Scenario => {
             let parsed =
                 parse(&text).map_err(|error| OpenError { is_scenario_field: true, ..error });
-            Some(parsed.map(|config| ImportedConfig { config, ignored: Vec::new() }))
+            Some(parsed.map(|scenario| Imported { scenario, ignored: Vec::new() }))
         }
         Format::Csv if bytes.len() <= TABLE_MAX => {
             let imported = import::open_table_text(
@@ -192,7 +186,7 @@ pub fn probe_for_script(text: &str) {
         drop(link::RunLink::decode(text))
     } else if text.contains(script::KEY) {
         // The text may have a scripted policy. An `Assignment` is an exercise.
-        drop((Assignment::parse(text), RunConfig::parse(text)))
+        drop((Assignment::parse(text), Scenario::parse(text)))
     }
 }
 
@@ -217,10 +211,10 @@ mod tests {
     #[test]
     fn every_built_in_scenario_begins_and_has_its_title() {
         for (index, (key, title)) in builtins().enumerate() {
-            let config = builtin_config(index).unwrap();
-            assert_eq!(config.scenario.title, title, "{key}");
-            assert_eq!(builtin_index_of(&config), Some(index), "{key}");
-            assert!(player::Player::new(config).is_ok(), "{key}");
+            let scenario = builtin_scenario(index).unwrap();
+            assert_eq!(scenario.title, title, "{key}");
+            assert_eq!(builtin_index_of(&scenario), Some(index), "{key}");
+            assert!(player::Player::new(scenario).is_ok(), "{key}");
         }
     }
 

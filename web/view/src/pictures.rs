@@ -67,7 +67,7 @@ use crate::text::Lang;
 use crate::wording::caption::StageCaption;
 use comparison::RunPair;
 use metric_reader::{Metric, MetricReader};
-use switchyard_api::scenario::RunConfig;
+use switchyard_api::scenario::Scenario;
 use switchyard_api::scenario::model::Model;
 use switchyard_api::subject::PictureKind;
 use switchyard_diagram::svg::SvgBuilder;
@@ -109,8 +109,8 @@ impl Picture {
     pub const OVERVIEW: Self = overview::PICTURE;
 
     /// Returns the picture for the topic of `config`.
-    pub fn for_config(config: &RunConfig) -> Self {
-        Self::of_kind(PictureKind::from_model(&Model::new(config)))
+    pub fn for_scenario(scenario: &Scenario) -> Self {
+        Self::of_kind(PictureKind::from_model(&Model::new(scenario)))
     }
 
     /// Returns this picture, reduced to its main part if `is_main_only` is set.

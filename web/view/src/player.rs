@@ -50,7 +50,7 @@ use switchyard_api::clock::{Duration, Time};
 use switchyard_api::ids::Seq;
 use switchyard_api::race::RaceError;
 use switchyard_api::scenario::model::Model;
-use switchyard_api::scenario::{Input, RunConfig, Step};
+use switchyard_api::scenario::{Input, Scenario, Step};
 use switchyard_api::session::{ActionRejected, Session, Watch};
 use switchyard_api::subject::PictureKind;
 use switchyard_api::view::View;
@@ -141,9 +141,8 @@ impl Player {
     ///
     /// # Errors
     /// Returns an error that describes the first problem if the scenario is invalid.
-    pub fn new(scenario: impl Into<RunConfig>) -> Result<Self, String> {
-        let session =
-            Session::from_config(scenario.into()).map_err(|problem| problem.to_string())?;
+    pub fn new(scenario: impl Into<Scenario>) -> Result<Self, String> {
+        let session = Session::new(scenario.into()).map_err(|problem| problem.to_string())?;
         let mut player = Self::from_session(session);
         player.seek_opening();
         Ok(player)
@@ -151,8 +150,8 @@ impl Player {
 
     /// Creates a player that is playing `session`.
     pub fn from_session(session: Session) -> Self {
-        let is_sandbox = is_sandbox(&session.config().scenario);
-        let is_scheduling_sandbox = sandbox::is_scheduling_sandbox(&session.config().scenario);
+        let is_sandbox = is_sandbox(&session.scenario());
+        let is_scheduling_sandbox = sandbox::is_scheduling_sandbox(&session.scenario());
         let speed = initial_speed(session.model(), is_sandbox || is_scheduling_sandbox);
         let timeline = Timeline::new(session.revision());
         let picture_kind = sandbox::picture_kind(session.model(), is_sandbox);
@@ -204,16 +203,16 @@ impl Player {
     /// # Errors
     /// Returns an error that describes the first problem if the scenario is invalid. The current
     /// run is then unchanged.
-    pub fn load(&mut self, scenario: impl Into<RunConfig>) -> Result<(), String> {
-        self.replace_config(scenario.into())?;
+    pub fn load(&mut self, scenario: impl Into<Scenario>) -> Result<(), String> {
+        self.replace_scenario(scenario.into())?;
         self.reset_after_load();
         self.seek_opening();
         self.playing = true;
         Ok(())
     }
 
-    fn replace_config(&mut self, config: RunConfig) -> Result<(), String> {
-        self.session.borrow_mut().replace_config(config).map_err(|problem| problem.to_string())
+    fn replace_scenario(&mut self, scenario: Scenario) -> Result<(), String> {
+        self.session.borrow_mut().replace_scenario(scenario).map_err(|problem| problem.to_string())
     }
 
     /// Seeks to `at`, the start time of an exercise, and pauses.
@@ -252,7 +251,7 @@ impl Player {
     /// Returns an error if `choices` do not form a valid race. The current lanes are then
     /// unchanged.
     pub fn begin_race(&mut self, choices: &[LaneChoice]) -> Result<(), RaceError> {
-        let lanes = LaneSessions::new(&self.session.borrow().to_config(), choices)?;
+        let lanes = LaneSessions::new(&self.session.borrow().to_scenario(), choices)?;
         self.race_lanes = Some(match &self.race_lanes {
             Some(previous) => lanes.inherit_snapshots(previous),
             None => lanes,
@@ -455,26 +454,26 @@ fn initial_speed(model: &Model, is_sandbox: bool) -> Speed {
     if is_sandbox {
         return Speed::default();
     }
-    let is_protocol_demo = model.compare().is_some()
-        || model.control().as_ref().is_some_and(|it| it.injected_bug().is_some());
+    let is_protocol_demo = model.compare.is_some()
+        || model.control.as_ref().is_some_and(|it| it.injected_bug().is_some());
     if is_protocol_demo && !model.has_sources() {
         // One simulated second takes ten real seconds.
         return Speed::for_playback_time(Duration::SECOND, 10_000_000);
     }
-    if !model.has_sources() && model.services().is_empty() && model.is_replicated() {
+    if !model.has_sources() && model.services.is_empty() && model.is_replicated() {
         // A message that takes 10 ms needs a second on screen to be read, and half a second to be
         // followed.
         match PictureKind::from_model(model) {
             PictureKind::Paxos => {
                 return Speed::for_playback_time(Duration::from_millis(10), 1_000_000);
             }
-            PictureKind::Logs if !model.logs().is_empty() => {
+            PictureKind::Logs if !model.logs.is_empty() => {
                 return Speed::for_playback_time(Duration::from_millis(10), 500_000);
             }
             _ => {}
         }
     }
-    let tasks = model.sources().flat_map(|source| source.tasks());
+    let tasks = model.workload.iter().flat_map(|source| &source.tasks);
     let last_arrival = tasks.map(|task| task.arrival).max().unwrap_or_default();
-    Speed::for_run_length(last_arrival.max(model.until().unwrap_or_default()).since(Time::ZERO))
+    Speed::for_run_length(last_arrival.max(model.until.unwrap_or_default()).since(Time::ZERO))
 }

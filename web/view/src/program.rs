@@ -23,7 +23,7 @@ use crate::story::OPENING_STORY;
 use crate::text::Lang;
 use crate::wording::incident;
 use switchyard_api::builtin;
-use switchyard_api::scenario::{Input, RunConfig, ScenarioError};
+use switchyard_api::scenario::{Input, Scenario, ScenarioError};
 use switchyard_api::session::Session;
 use switchyard_api::subject::PictureKind;
 use switchyard_api::trace::{ResilienceEvent, Site};
@@ -45,7 +45,7 @@ pub struct Program {
     pub(crate) open_race: Option<fn(&mut Player, LinkedRace) -> Result<Vec<LaneChoice>, Message>>,
     /// Turns an input into a change of the sources' own policies.
     pub(crate) override_sources:
-        Option<fn(&Session, &Input) -> Option<Result<RunConfig, ScenarioError>>>,
+        Option<fn(&Session, &Input) -> Option<Result<Scenario, ScenarioError>>>,
     /// Describes an event of clients or supervision.
     pub(crate) describe_incident: Option<fn(&Frame, Lang, Site, ResilienceEvent) -> String>,
 }
@@ -65,7 +65,7 @@ static PLAYGROUND: Program = Program {
         (PictureKind::Logs, pictures::logs::PICTURE),
         (PictureKind::System, pictures::system::PICTURE),
     ],
-    scenario_before_story: builtin::ALL_TITLES[0].0,
+    scenario_before_story: builtin::TITLES[0].0,
     checks_scenarios: true,
     recordings: Some(&RECORDINGS),
     notes: Some(&NOTES),

@@ -4,7 +4,7 @@
 use crate::effective;
 use switchyard_api::race::{self, Setting};
 use switchyard_api::scenario::model::Model;
-use switchyard_api::scenario::{Policies, RunConfig, override_pairs};
+use switchyard_api::scenario::{Policies, Scenario, override_pairs};
 
 /// The maximum number of lanes in a race.
 pub const LANES_MAX: usize = 6;
@@ -22,14 +22,14 @@ pub struct LaneChoice {
 
 impl LaneChoice {
     /// Returns the lanes that `config` declares, skipping invalid ones.
-    pub fn declared_in(config: &RunConfig) -> Vec<Self> {
+    pub fn declared_in(scenario: &Scenario) -> Vec<Self> {
         let lane = |text: &String| {
             let overrides = race::parse_setting(text).ok()?.sets;
-            let changed = config.clone().into_overridden(&override_pairs(&overrides)).ok()?;
+            let changed = scenario.clone().into_overridden(&override_pairs(&overrides)).ok()?;
             let model = Model::new(&changed);
             Some(Self::new(model.main_policies(), effective::other_overrides(&model, overrides)))
         };
-        config.scenario.lanes.iter().filter_map(lane).collect()
+        scenario.lanes.iter().filter_map(lane).collect()
     }
 
     /// Creates a lane with `policies`, and with `overrides` of other parts of the scenario.
@@ -63,7 +63,7 @@ pub fn lane_letter(index: usize) -> char {
 }
 
 /// Returns the scenario changes for each of `choices`.
-pub fn lane_settings(config: &RunConfig, choices: &[LaneChoice]) -> Vec<Setting> {
-    let model = Model::new(config);
+pub fn lane_settings(scenario: &Scenario, choices: &[LaneChoice]) -> Vec<Setting> {
+    let model = Model::new(scenario);
     choices.iter().enumerate().map(|(index, choice)| choice.setting(&model, index)).collect()
 }

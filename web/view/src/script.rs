@@ -13,8 +13,8 @@ use crate::numbers::format_time;
 use crate::text::{Lang, Text};
 use switchyard_api::builtin;
 use switchyard_api::clock::Time;
+use switchyard_api::scenario::Scenario;
 use switchyard_api::scenario::model::Model;
-use switchyard_api::scenario::{RunConfig, Scenario};
 use switchyard_api::script::{self, Role, Script, ScriptError, Slider};
 use switchyard_api::session::Session;
 use switchyard_api::subject::PictureKind;
@@ -113,8 +113,8 @@ pub fn compile(role: Role, source: &str, old: Option<&Script>) -> Result<Script,
 
 /// Runs the first `TRIAL_STEPS` steps of `config` and returns the script error that stopped it, if
 /// any.
-pub fn trial_run_error(config: &RunConfig) -> Option<ScriptError> {
-    let mut session = Session::from_config_with_event_limit(config.clone(), EVENTS_MAX).ok()?;
+pub fn trial_run_error(scenario: &Scenario) -> Option<ScriptError> {
+    let mut session = Session::with_event_limit(scenario.clone(), EVENTS_MAX).ok()?;
     session.advance(Time::NEVER, TRIAL_STEPS);
     session.world().script_fault().map(|halt| halt.fault.clone())
 }
@@ -155,7 +155,7 @@ mod tests {
                 assert_eq!(trial_run_error(&scripted.clone().into()), None, "{}", example.key);
                 let roles = [
                     infer_role(example.source),
-                    scripted_role(&Model::from_scenario(&scripted)),
+                    scripted_role(&Model::new(&scripted)),
                     role_for_picture(PictureKind::from_scenario(&scripted)),
                 ];
                 assert_eq!(roles, [Some(role); 3], "{}", example.key);

@@ -31,7 +31,7 @@ pub fn run_until_params(condition: &str, speed: Speed) -> BTreeMap<String, Strin
 
 /// Adds a player's stop conditions and speed to the parameters of `run_link`.
 pub fn add_playback_params(run_link: &mut RunLink, stop_conditions: &[&str], speed: Option<Speed>) {
-    let params = &mut run_link.link.view;
+    let params = &mut run_link.view;
     for (index, condition) in stop_conditions.iter().enumerate() {
         params.insert(format!("{STOP}{index}"), (*condition).to_owned());
     }
@@ -76,7 +76,7 @@ impl ViewRequest {
 /// Returns an error message if the link, its scenario or its race is invalid.
 pub fn open_link(fragment: &str) -> Result<OpenedLink, Message> {
     let mut run_link = with_bilingual_error(|| RunLink::decode(fragment))?;
-    let link = &mut run_link.link;
+    let link = &mut run_link;
     let params = std::mem::take(&mut link.view);
     let race = LinkedRace {
         policies: std::mem::take(&mut link.lanes),
@@ -119,7 +119,7 @@ pub(crate) fn open_race(player: &mut Player, race: LinkedRace) -> Result<Vec<Lan
     for defaults in race.policies {
         let overrides = overrides.next().unwrap_or_default();
         let policies =
-            effective::join_policies(player.session().borrow().config(), defaults, &overrides)
+            effective::join_policies(player.session().borrow().scenario(), defaults, &overrides)
                 .map_err(|error| Message::verbatim(error.to_string()))?;
         let overrides = effective::other_overrides(player.session().borrow().model(), overrides);
         choices.push(LaneChoice::new(policies, overrides));
@@ -138,7 +138,7 @@ mod tests {
 
     #[test]
     fn a_link_keeps_a_breakpoint_on_a_node_that_joins_later() {
-        let mut player = Player::new(builtin::config("convoy-fcfs").unwrap()).unwrap();
+        let mut player = Player::new(builtin::scenario("convoy-fcfs").unwrap()).unwrap();
         let step: Step = from_text("{at: 3s, add_node: {name: extra}}").unwrap();
         player.seek(step.at);
         player.apply_input(step.input).unwrap();

@@ -169,11 +169,11 @@ mod tests {
     use super::*;
     use crate::player::Player;
     use switchyard_api::builtin;
-    use switchyard_api::scenario::{Input, Intervention};
+    use switchyard_api::scenario::Input;
     use switchyard_support::scope::quick_or_full;
 
     fn final_marks(key: &str) -> Vec<TimelineMark> {
-        let mut player = Player::new(builtin::config(key).unwrap()).unwrap();
+        let mut player = Player::new(builtin::scenario(key).unwrap()).unwrap();
         shown_marks(player.frame_after_lookahead().final_frame.as_ref().unwrap())
     }
 
@@ -181,7 +181,7 @@ mod tests {
     fn every_scenario_with_a_key_event_has_a_mark() {
         // The bands of the terms show these runs, in which nothing but an election happens.
         let only_elections = ["raft-sandbox", "first-election", "protocols-slow-disk"];
-        let sample = builtin::ALL_SCENARIOS.iter().step_by(quick_or_full(12, 1));
+        let sample = builtin::SCENARIOS.iter().step_by(quick_or_full(12, 1));
         for (key, _) in sample.filter(|(key, _)| !only_elections.contains(key)) {
             assert!(!final_marks(key).is_empty(), "{key}");
         }
@@ -227,7 +227,7 @@ mod tests {
             ),
         ];
         for (key, expected) in cases {
-            let mut player = Player::new(builtin::config(key).unwrap()).unwrap();
+            let mut player = Player::new(builtin::scenario(key).unwrap()).unwrap();
             player.seek(Time::NEVER);
             let frame = player.frame();
             let marks = shown_marks(&frame);
@@ -240,7 +240,7 @@ mod tests {
 
     /// Returns the labels of the sandbox's marks, with each input applied at its second.
     fn labels_after(inputs: &[(u64, Input)], end: u64) -> Vec<Text> {
-        let mut player = Player::new(builtin::config("raft-sandbox").unwrap()).unwrap();
+        let mut player = Player::new(builtin::scenario("raft-sandbox").unwrap()).unwrap();
         for (second, input) in inputs {
             player.seek(Time(second * 1_000_000));
             player.apply_input(input.clone()).unwrap();
@@ -262,7 +262,7 @@ mod tests {
 
     #[test]
     fn a_mended_link_is_not_marked_as_a_partition() {
-        let mend = Intervention::MendLink("n4", "n5").into();
+        let mend = Input::MendLink("n4".into(), "n5".into());
         let labels = labels_after(&[(4, Input::Isolate("n5".to_owned())), (5, mend)], 6);
         let count = |label| labels.iter().filter(|it| **it == label).count();
         assert_eq!([Text::MarkPartition, Text::MarkLinkMended].map(count), [1, 1]);

@@ -263,11 +263,10 @@ pub fn title(frame: &Frame, lang: Lang) -> String {
 
     let session = frame.session();
     let scenario = session.model();
-    let translated =
-        builtin::origin_of(scenario.written_scenario()).and_then(|key| scenario_title(lang, key));
+    let translated = builtin::origin_of(scenario).and_then(|key| scenario_title(lang, key));
     match translated {
         Some(title) => title.to_owned(),
-        None if !scenario.title().is_empty() => scenario.title().to_owned(),
+        None if !scenario.title.is_empty() => scenario.title.to_owned(),
         None if frame.picture_kind == PictureKind::Queue => {
             let discipline = policy_name_by_key::<Queue>(lang, frame.view.queue_policy.key);
             format!("{} · {discipline}", lang.translate(Text::CustomScenario))

@@ -60,7 +60,7 @@ pub fn key_for(scenario: Option<&str>, is_sandbox: bool, frame: &Frame) -> Optio
         return Some(SCHEDULING_STORY);
     }
     let session = frame.session();
-    let protocol = session.model().control().as_ref().map(|control| control.key());
+    let protocol = session.model().control.as_ref().map(|control| control.key());
     let wanted = if is_sandbox { protocol } else { scenario }?;
     builtin_keys().find(|key| *key == wanted)
 }

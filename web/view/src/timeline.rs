@@ -345,10 +345,10 @@ mod tests {
 
     #[test]
     fn a_flush_is_marked_unless_it_was_cancelled() {
-        use switchyard_api::scenario::Intervention::{self, CancelFaults, FlushCache};
-        let step = |at, action: Intervention| Step { at: Time(at), input: action.into() };
-        let script = [step(30, FlushCache("cache")), step(10, FlushCache("cache"))];
-        let inputs = [step(20, CancelFaults), step(40, FlushCache("cache"))];
+        use switchyard_api::scenario::Input::{self, CancelFaults, Flush};
+        let step = |at, input: Input| Step { at: Time(at), input };
+        let script = [step(30, Flush("cache".into())), step(10, Flush("cache".into()))];
+        let inputs = [step(20, CancelFaults), step(40, Flush("cache".into()))];
         let mut timeline = Timeline::new(0);
         timeline.catch_up(0, &trace(&[5, 15, 50]), [&script, &inputs]);
         let flushes = timeline.marks().iter().filter(|mark| mark.is_flush());

@@ -16,7 +16,7 @@ use switchyard_api::import::table::ColumnMap;
 use switchyard_api::race::{
     Curves, MinimumSearchOutcome, MinimumSearchPlan, MinimumSearchTrial, Setting,
 };
-use switchyard_api::scenario::{AddedScenarioKeys, Scenario};
+use switchyard_api::scenario::Scenario;
 use switchyard_text::Language;
 
 /// The name of the web worker, from which the engine recognises that it serves the playground.
@@ -29,8 +29,6 @@ pub enum WorkerJob {
     Sweep {
         /// The scenario to run.
         scenario: Box<Scenario>,
-        /// The scenario's keys that were added after version 0.1.0.
-        additions: AddedScenarioKeys,
         /// The policy settings to compare, one for each curve.
         settings: Vec<Setting>,
         /// The load levels (ρ) to run.
@@ -40,12 +38,12 @@ pub enum WorkerJob {
         /// The language of an error.
         language: Language,
     },
-    /// One trial of a search for the smallest count (of nodes, for example) that meets a goal, with
-    /// the scenario and its `AddedScenarioKeys`. An error is in the given language.
-    Trial(Box<Scenario>, AddedScenarioKeys, MinimumSearchPlan, MinimumSearchTrial, Language),
-    /// The experiments on the causes of the goals that a scenario with its `AddedScenarioKeys`
+    /// One trial of a search for the smallest count (of nodes, for example) that meets a goal.
+    /// An error is in the given language.
+    Trial(Box<Scenario>, MinimumSearchPlan, MinimumSearchTrial, Language),
+    /// The experiments on the causes of the goals that a scenario
     /// misses, returned as a [`WorkerMessage::Confirmed`].
-    Confirm(Box<Scenario>, AddedScenarioKeys),
+    Confirm(Box<Scenario>),
     /// An export of a figure or of a run's data, returned as a [`WorkerMessage::Written`].
     Write(ExportRequest),
     /// The frames of a video clip, each returned as a [`WorkerMessage::Written`].

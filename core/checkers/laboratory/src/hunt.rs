@@ -22,7 +22,7 @@ use super::{protocol_params, scenario_search};
 use std::ops::Range;
 use switchyard_base::rng::Rng;
 use switchyard_consensus::{CONTROL_NODES_MAX, ControlPolicy};
-use switchyard_scenario::{RunConfig, VERSION};
+use switchyard_scenario::{Scenario, VERSION};
 
 /// The number of initial seeds that leave a schedule's parameters unchanged: about half a second of
 /// random walks.
@@ -43,7 +43,7 @@ pub(super) enum SearchTarget<'a> {
     /// A schedule, with the experiment file that contains it.
     Schedule(&'a Experiment, &'a Schedule),
     /// A scheduler scenario.
-    World(&'a RunConfig),
+    World(&'a Scenario),
 }
 
 pub(super) struct CounterexampleSearch<'a> {
@@ -61,8 +61,8 @@ impl<'a> CounterexampleSearch<'a> {
     ) -> Result<Self, String> {
         let condition = match target {
             SearchTarget::Schedule(_, schedule) => schedule.parse_condition(condition)?,
-            SearchTarget::World(config) => {
-                Condition::parse(condition, &config.scenario.condition_names())?
+            SearchTarget::World(scenario) => {
+                Condition::parse(condition, &scenario.condition_names())?
             }
         };
         let is_about_safety = !matches!(
@@ -88,10 +88,10 @@ impl<'a> CounterexampleSearch<'a> {
             SearchTarget::Schedule(_, schedule) if seed >= UNVARIED_SCHEDULE_SEEDS => {
                 Some(&schedule.control)
             }
-            SearchTarget::World(config)
-                if seed >= UNVARIED_SCENARIO_SEEDS && config.scenario.is_replicated() =>
+            SearchTarget::World(scenario)
+                if seed >= UNVARIED_SCENARIO_SEEDS && scenario.is_replicated() =>
             {
-                config.scenario.control.as_ref()
+                scenario.control.as_ref()
             }
             _ => None,
         };
@@ -101,10 +101,10 @@ impl<'a> CounterexampleSearch<'a> {
             (SearchTarget::Schedule(_, schedule), None) => {
                 Ok(self.walk(schedule, schedule.clone(), seed))
             }
-            (SearchTarget::World(config), None) => scenario_search::find_counterexample(
-                config,
+            (SearchTarget::World(scenario), None) => scenario_search::find_counterexample(
+                scenario,
                 None,
-                scenario_search::random_faults(&config.scenario, seed),
+                scenario_search::random_faults(&scenario, seed),
                 &self.condition,
                 seed,
             ),
@@ -116,7 +116,7 @@ impl<'a> CounterexampleSearch<'a> {
             (_, Some(original)) if original.injected_bug().is_some() && seed % 4 == 3 => {
                 self.run_control_plane(original, seed, &mut rng)
             }
-            (SearchTarget::World(config), Some(original))
+            (SearchTarget::World(scenario), Some(original))
                 if original.injected_bug().is_none() || seed.is_multiple_of(16) =>
             {
                 // The script refers to nodes by name, so their number must not change.
@@ -125,11 +125,11 @@ impl<'a> CounterexampleSearch<'a> {
                     |key| key != "nodes" && self.can_vary(key),
                     &mut rng,
                 );
-                let varied = scenario_search::with_control(config, control);
+                let varied = scenario_search::with_control(scenario, control);
                 scenario_search::find_counterexample(
                     &varied,
                     Some(original),
-                    scenario_search::random_faults(&varied.scenario, seed),
+                    scenario_search::random_faults(&varied, seed),
                     &self.safety_condition(),
                     seed,
                 )
@@ -159,11 +159,10 @@ impl<'a> CounterexampleSearch<'a> {
                     .find_map(|_| self.walk_with_wide_params(&schedule, rng.next_u64(), rng));
                 Ok(found.map(|found| Counterexample { seed, ..found }))
             }
-            SearchTarget::World(config) => {
+            SearchTarget::World(scenario) => {
                 // The scenario's own faults name its nodes, and may upset the clocks that a lease
                 // would rely on.
-                let has_faults =
-                    !config.scenario.script.is_empty() || config.scenario.faults.is_some();
+                let has_faults = !scenario.script.is_empty() || scenario.faults.is_some();
                 let is_fixed =
                     |key: &str| key == "nodes" || has_faults && LEASE_KEYS.contains(&key);
                 let control = random_params::randomise_params(
@@ -172,8 +171,8 @@ impl<'a> CounterexampleSearch<'a> {
                     rng,
                 );
 
-                let varied = scenario_search::with_control(config, control);
-                let faults = scenario_search::faults_with_late_messages(&varied.scenario, seed);
+                let varied = scenario_search::with_control(scenario, control);
+                let faults = scenario_search::faults_with_late_messages(&varied, seed);
                 // A value or a delay may conflict with the rest of the scenario, which is no error
                 // of its author.
                 if scenario_search::with_steps(&varied, &faults).check().is_err() {
@@ -308,16 +307,16 @@ impl<'a> CounterexampleSearch<'a> {
             );
         };
 
-        let mut config = RunConfig::parse(builtin.text).map_err(|error| error.to_string())?;
-        config.scenario.control = Some(control);
+        let mut scenario = Scenario::parse(builtin.text).map_err(|error| error.to_string())?;
+        scenario.control = Some(control);
         let condition = Condition::parse(
             &builtin.liveness_condition().unwrap_or_default().en,
-            &config.scenario.condition_names(),
+            &scenario.condition_names(),
         )?;
         scenario_search::find_counterexample(
-            &config,
+            &scenario,
             Some(original),
-            scenario_search::random_faults(&config.scenario, seed),
+            scenario_search::random_faults(&scenario, seed),
             &condition,
             seed,
         )

@@ -16,7 +16,7 @@ use switchyard_diagram::{
 use switchyard_explore::{Progress, SearchLimits};
 use switchyard_history::staleness::StalenessBound;
 use switchyard_history::{Consistency, ConsistencyCheck, WorkBudget};
-use switchyard_scenario::RunConfig;
+use switchyard_scenario::Scenario;
 use switchyard_session::{builtin, link};
 
 /// The maximum number of continuations sampled from one point in a run.
@@ -44,7 +44,7 @@ pub struct LabInput {
 #[derive(Clone, Debug)]
 enum Kind {
     Experiment(Box<Experiment>),
-    Scenario(Box<RunConfig>),
+    Scenario(Box<Scenario>),
     /// An imported history or trace.
     Recorded(Box<Recording>),
 }
@@ -69,13 +69,13 @@ impl LabInput {
         let name = trimmed.strip_prefix('#').unwrap_or(trimmed);
         let builtin_files = builtins()
             .map(|builtin| (builtin.name, builtin.text))
-            .chain(builtin::ALL_SCENARIOS.iter().copied());
+            .chain(builtin::SCENARIOS.iter().copied());
         let text = match builtin_files.into_iter().find(|(candidate, _)| *candidate == name) {
             Some((_, text)) => text.to_owned(),
             None => match experiment::decode_link(trimmed) {
                 Some(text) => text?,
                 None if link::is_link(trimmed) && !trimmed.contains('\n') => {
-                    link::RunLink::decode(trimmed).map_err(|error| error.0)?.to_config().to_yaml()
+                    link::RunLink::decode(trimmed).map_err(|error| error.0)?.to_scenario().to_yaml()
                 }
                 None => text.to_owned(),
             },
@@ -95,7 +95,7 @@ impl LabInput {
             )
         } else if has(&["version", "nodes"]) {
             Kind::Scenario(
-                RunConfig::parse_with(&text, overrides).map_err(|error| error.to_string())?.into(),
+                Scenario::parse_with(&text, overrides).map_err(|error| error.to_string())?.into(),
             )
         } else {
             Kind::Recorded(
@@ -156,17 +156,17 @@ impl LabInput {
                 explorable: experiment.schedule.is_some() || experiment.model.is_some(),
                 ..with_title_and_summary(&experiment.title, &experiment.summary)
             },
-            Kind::Scenario(config) => LabInputInfo {
+            Kind::Scenario(scenario) => LabInputInfo {
                 text,
-                link: Some(scenario_search::playground_link((**config).clone(), Time::ZERO)),
+                link: Some(scenario_search::playground_link((**scenario).clone(), Time::ZERO)),
                 on_playground: true,
                 conditions: self
                     .builtin
                     .and_then(Builtin::liveness_condition)
                     .into_iter()
-                    .chain(scenario_search::suggested_conditions(&config.scenario))
+                    .chain(scenario_search::suggested_conditions(&scenario))
                     .collect(),
-                ..with_title_and_summary(&config.scenario.title, &config.scenario.summary)
+                ..with_title_and_summary(&scenario.title, &scenario.summary)
             },
             Kind::Recorded(_) => LabInputInfo { text, link: link(), ..LabInputInfo::default() },
         }
@@ -226,7 +226,7 @@ impl LabInput {
         progress: &mut dyn FnMut(u64) -> bool,
     ) -> Result<Option<Counterexample>, String> {
         let target = match (&self.kind, self.system()) {
-            (Kind::Scenario(config), _) => SearchTarget::World(config),
+            (Kind::Scenario(scenario), _) => SearchTarget::World(scenario),
             (_, Some((experiment, System::Schedule(schedule)))) => {
                 SearchTarget::Schedule(experiment, schedule)
             }
@@ -259,7 +259,7 @@ impl LabInput {
 
     /// Returns notes on a scenario's settings that have no effect. Other inputs have no notes.
     pub fn notes(&self) -> Vec<switchyard_scenario::Note> {
-        if let Kind::Scenario(config) = &self.kind { config.notes() } else { Vec::new() }
+        if let Kind::Scenario(scenario) = &self.kind { scenario.notes() } else { Vec::new() }
     }
 
     /// Prevents [`LabInput::hunt`] from varying the protocol's parameters.
@@ -277,9 +277,8 @@ impl LabInput {
     /// Returns caveats about the cases that an unsuccessful random search did not cover.
     pub fn search_caveats(&self) -> Vec<Text> {
         match (&self.kind, self.system()) {
-            (Kind::Scenario(config), _) => {
-                let clocks = config
-                    .scenario
+            (Kind::Scenario(scenario), _) => {
+                let clocks = scenario
                     .control
                     .as_ref()
                     .and_then(|control| control.build().drift_allowed_ppm());
@@ -348,8 +347,8 @@ impl LabInput {
     ) -> Result<(Vec<FailureEstimate>, TimeScale), String> {
         let samples = samples.clamp(1, SAMPLES_MAX);
         match (&self.kind, self.system()) {
-            (Kind::Scenario(config), _) => Ok((
-                scenario_search::estimate_probabilities(config, condition, samples)?,
+            (Kind::Scenario(scenario), _) => Ok((
+                scenario_search::estimate_probabilities(scenario, condition, samples)?,
                 TimeScale::Microseconds,
             )),
             (_, Some((experiment, System::Store(store)))) => Ok((

@@ -21,7 +21,7 @@ use switchyard_base::order::sort_by_key;
 use switchyard_base::rng::Rng;
 use switchyard_consensus::{ControlPolicy, Invariant};
 use switchyard_diagram::{FailureEstimate, Text, text};
-use switchyard_scenario::{Input, RunConfig, Scenario, Step};
+use switchyard_scenario::{Input, Scenario, Step};
 use switchyard_session::internal::exceeds_lease_drift;
 use switchyard_session::link::RunLink;
 use switchyard_trace::predicate::{EventCategories, Facts as _, Predicate};
@@ -68,15 +68,15 @@ pub(super) fn suggested_conditions(scenario: &Scenario) -> Vec<Text> {
 /// Runs `config` with `seed` and `faults`. If the run meets `condition`, returns it shrunk, with
 /// the parameters reset to those of `original` where possible.
 pub(super) fn find_counterexample(
-    config: &RunConfig,
+    scenario: &Scenario,
     original: Option<&ControlPolicy>,
     mut faults: Vec<Step>,
     condition: &Condition,
     seed: u64,
 ) -> Result<Option<Counterexample>, String> {
     let with_faults = |faults: &[Step]| {
-        let mut run = with_steps(config, faults);
-        run.scenario.seed = seed;
+        let mut run = with_steps(scenario, faults);
+        run.seed = seed;
         run
     };
     let run = with_faults(&faults);
@@ -87,7 +87,7 @@ pub(super) fn find_counterexample(
 
     faults.retain(|step| step.at <= last_hit.at);
     let steps_before = faults.len();
-    let mut holds = |run: &RunConfig| {
+    let mut holds = |run: &Scenario| {
         let Ok(Some(hit)) = first_hit(run, condition) else { return false };
         last_hit = hit;
         true
@@ -97,29 +97,26 @@ pub(super) fn find_counterexample(
     // The expectations, lanes (variants to compare) and summary apply only to the author's original
     // run.
     let mut found = with_faults(&faults);
-    found.scenario.expect.clear();
-    found.scenario.lanes.clear();
-    found.scenario.summary.clear();
+    found.expect.clear();
+    found.lanes.clear();
+    found.summary.clear();
 
-    if let Some((original, varied)) = original.zip(found.scenario.control.clone()) {
+    if let Some((original, varied)) = original.zip(found.control.clone()) {
         let mut holds = |control: &ControlPolicy| {
             let run = with_control(&found, control.clone());
-            (!exceeds_lease_drift(&run.scenario) || exceeds_lease_drift(&found.scenario))
-                && holds(&run)
+            (!exceeds_lease_drift(&run) || exceeds_lease_drift(&found)) && holds(&run)
         };
-        found.scenario.control =
-            Some(protocol_params::revert_unneeded(original, varied, &mut holds));
+        found.control = Some(protocol_params::revert_unneeded(original, varied, &mut holds));
     }
 
     let causes = found
-        .scenario
         .control
         .iter()
         .flat_map(|control| protocol_params::violation_causes(control, last_hit.violation));
     let changes = original
-        .zip(found.scenario.control.as_ref())
+        .zip(found.control.as_ref())
         .and_then(|(original, found)| protocol_params::describe_changes(original, found, None));
-    let drift = (last_hit.violation.is_some() && exceeds_lease_drift(&found.scenario))
+    let drift = (last_hit.violation.is_some() && exceeds_lease_drift(&found))
         .then(protocol_params::excess_drift_text);
     let verdict = [prefix_with_time(last_hit.at, &condition.verdict_text(last_hit.violation))]
         .into_iter()
@@ -149,23 +146,23 @@ pub(super) fn find_counterexample(
 }
 
 /// Returns `config` with `steps` appended to its script.
-pub(super) fn with_steps(config: &RunConfig, steps: &[Step]) -> RunConfig {
-    let mut config = config.clone();
-    config.scenario.script.extend_from_slice(steps);
-    config
+pub(super) fn with_steps(scenario: &Scenario, steps: &[Step]) -> Scenario {
+    let mut scenario = scenario.clone();
+    scenario.script.extend_from_slice(steps);
+    scenario
 }
 
 /// Returns `config` with `control` as its control plane.
-pub(super) fn with_control(config: &RunConfig, control: ControlPolicy) -> RunConfig {
-    let mut config = config.clone();
-    config.scenario.control = Some(control);
-    config
+pub(super) fn with_control(scenario: &Scenario, control: ControlPolicy) -> Scenario {
+    let mut scenario = scenario.clone();
+    scenario.control = Some(control);
+    scenario
 }
 
 /// Returns the text of a link that opens `config` in the playground at time `at`.
-pub(super) fn playground_link(config: RunConfig, at: Time) -> String {
-    let mut run_link = RunLink::from_config(config);
-    run_link.link.at = at;
+pub(super) fn playground_link(scenario: Scenario, at: Time) -> String {
+    let mut run_link = RunLink::from_scenario(scenario);
+    run_link.at = at;
     run_link.encode()
 }
 
@@ -300,8 +297,7 @@ impl Sink for StepEvents {
 /// holds. This is sound because a log violation persists, and liveness is checked at the same steps
 /// as in [`run_to_hit`]. The steps differ only once a link is permanently down, and liveness is not
 /// guaranteed then.
-fn is_ruled_out(config: &RunConfig, condition: &Condition) -> bool {
-    let scenario = &config.scenario;
+fn is_ruled_out(scenario: &Scenario, condition: &Condition) -> bool {
     let names_event = |step: &Step| step.input.target_message().is_some();
     let needs_trace = matches!(
         condition,
@@ -310,11 +306,11 @@ fn is_ruled_out(config: &RunConfig, condition: &Condition) -> bool {
     if needs_trace
         || scenario.script.iter().any(names_event)
         || !scenario.alarms.is_empty()
-        || config.has_script()
+        || scenario.has_script()
     {
         return false;
     }
-    let Ok(mut world) = World::from_config(config) else { return false };
+    let Ok(mut world) = World::new(scenario) else { return false };
     world.skip_futile_retransmissions();
     for _ in 0..STEPS_MAX.div_ceil(LIVENESS_CHECK_INTERVAL) {
         let ended = world.run_with_step_limit(Time::NEVER, LIVENESS_CHECK_INTERVAL, &mut ());
@@ -334,8 +330,8 @@ fn is_stalled(world: &World, condition: &Condition) -> bool {
         && world.progress().violates_liveness()
 }
 
-fn first_hit(config: &RunConfig, condition: &Condition) -> Result<Option<Hit>, String> {
-    let mut world = World::from_config(config).map_err(|problem| problem.to_string())?;
+fn first_hit(scenario: &Scenario, condition: &Condition) -> Result<Option<Hit>, String> {
+    let mut world = World::new(scenario).map_err(|problem| problem.to_string())?;
     let hit = run_to_hit(&mut world, condition, Time::NEVER);
     world.check_scripts().map(|()| hit).map_err(|problem| problem.to_string())
 }
@@ -371,11 +367,10 @@ fn run_to_hit(world: &mut World, condition: &Condition, until: Time) -> Option<H
 /// Estimates the probability of `condition` at times up to its first occurrence, by continuing the
 /// run with other seeds and without the rest of the script.
 pub(super) fn estimate_probabilities(
-    config: &RunConfig,
+    scenario: &Scenario,
     condition: &str,
     samples: u32,
 ) -> Result<Vec<FailureEstimate>, String> {
-    let scenario = &config.scenario;
     let names = scenario.condition_names();
     let parsed = Condition::parse(condition, &names)?;
     let mut script = [
@@ -386,7 +381,7 @@ pub(super) fn estimate_probabilities(
     sort_by_key(&mut script, |step| (step.at.0, 0));
     let up_to = |at| {
         let script = script.iter().filter(|step| step.at <= at).cloned().collect();
-        config.with_scenario(Scenario { script, faults: None, ..scenario.clone() })
+        Scenario { script, faults: None, ..scenario.clone() }
     };
 
     let hit = first_hit(&up_to(Time::NEVER), &parsed)?
@@ -407,7 +402,7 @@ pub(super) fn estimate_probabilities(
 
     let mut before = None;
     let estimate = |at: Time| {
-        let mut past = World::from_config(&up_to(at)).map_err(|problem| problem.to_string())?;
+        let mut past = World::new(&up_to(at)).map_err(|problem| problem.to_string())?;
         past.set_expects_input(true);
         let happened = run_to_hit(&mut past, &parsed, at).is_some() || at == hit.at;
         let meets_condition = |sample: &u32| {

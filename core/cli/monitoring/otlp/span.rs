@@ -1,7 +1,7 @@
 //! A span and its attributes in OTLP's JSON.
 
 use serde_json::{Value, json};
-use switchyard::clock::Time;
+use switchyard_api::clock::Time;
 
 // The values of OTLP's `SpanKind`.
 pub const INTERNAL: u8 = 1;

@@ -4,10 +4,10 @@
 //! network or get lost. None of that is part of its visit.
 
 use std::collections::BTreeMap;
-use switchyard::clock::Time;
-use switchyard::failure::Failure;
-use switchyard::ids::{NodeId, Seq, TaskId};
-use switchyard::trace::{Event, EventKind, MessageKind, RejectReason, ResilienceEvent, Site};
+use switchyard_api::clock::Time;
+use switchyard_api::failure::Failure;
+use switchyard_api::ids::{NodeId, Seq, TaskId};
+use switchyard_api::trace::{Event, EventKind, MessageKind, RejectReason, ResilienceEvent, Site};
 
 /// A collector of the visits of all tasks.
 #[derive(Default)]

@@ -16,7 +16,7 @@ use std::path::Path;
 use std::process::ExitCode;
 use std::rc::Rc;
 use std::{fs, io};
-use switchyard::lab::external::Checker;
+use switchyard_laboratory::external::Checker;
 use switchyard_own_raft::{Batch, BatchResult, Failure, Program, Verdict};
 
 /// The name of the hidden subcommand that runs [`run_job`].

@@ -15,7 +15,7 @@ use std::cell::OnceCell;
 use std::path::Path;
 use std::rc::Rc;
 use std::time::Duration;
-use switchyard::hint::truncate_chars;
+use switchyard_api::hint::truncate_chars;
 use switchyard_own_raft::{CodeError, CodeErrorKind, Program};
 use tempfile::TempDir;
 

@@ -27,7 +27,7 @@ use switchyard_base::clock::{Duration, LONGEST_MICROS, Time};
 use switchyard_base::order::Sort as _;
 use switchyard_base::policy::{ParamKind, Value};
 use switchyard_policies::queue::QueuePolicy;
-use switchyard_scenario::{AddedScenarioKeys, Bursts, Io, IoBurst, RunConfig, Source, TaskSpec};
+use switchyard_scenario::{Bursts, Io, IoBurst, Scenario, Source, TaskSpec};
 use switchyard_text::phrase;
 use switchyard_world::world::World;
 use weights::{Weight, read_weights};
@@ -170,7 +170,7 @@ pub(super) fn solve(case: &JsonInput) -> Result<Answer, Problem> {
     }
     let first_task = usize::from(charges_first);
 
-    let scenario = machine.scenario(&policy, tasks);
+    let mut scenario = machine.scenario(&policy, tasks);
     let has_unsupported_bursts = |job: &Job| {
         job.bursts
             .iter()
@@ -191,12 +191,11 @@ pub(super) fn solve(case: &JsonInput) -> Result<Answer, Problem> {
         "processor_sharing" => ChartKind::Shared,
         _ => ChartKind::Plain,
     };
-    let mut additions = AddedScenarioKeys::default();
-    additions.multiprogramming = machine.memory;
-    for (task, &job) in order.iter().enumerate() {
-        additions.set_io_bursts(0, first_task + task, jobs[job].bursts.clone());
+    scenario.multiprogramming = machine.memory;
+    for (task, &job) in scenario.workload[0].tasks[first_task..].iter_mut().zip(&order) {
+        task.io_bursts.clone_from(&jobs[job].bursts);
     }
-    simulate_into_chart(case, RunConfig::new(scenario, additions), context_switch, &mut chart)?;
+    simulate_into_chart(case, scenario, context_switch, &mut chart)?;
     if charges_first {
         chart.remove_first_task(running_start::LEAD_TIME);
     }
@@ -221,14 +220,13 @@ pub(super) fn solve(case: &JsonInput) -> Result<Answer, Problem> {
 
 fn simulate_into_chart(
     case: &JsonInput,
-    mut config: RunConfig,
+    mut scenario: Scenario,
     context_switch: Duration,
     chart: &mut Chart,
 ) -> Result<(), Problem> {
-    // The `additions` are the scenario keys added after the first release.
-    config.additions.context_switch = context_switch;
+    scenario.context_switch = context_switch;
     // These parameters are applied, but the others leave them nothing to decide.
-    for input in config
+    for input in scenario
         .unread_queue_params()
         .into_iter()
         .filter_map(|param| case.value().get("params")?.get(param))
@@ -238,8 +236,7 @@ fn simulate_into_chart(
             phrase!("has no effect with the other parameters", "在其他参数的取值下不起作用"),
         );
     }
-    let mut world =
-        World::from_config(&config).map_err(|problem| case.problem(problem.to_string()))?;
+    let mut world = World::new(&scenario).map_err(|problem| case.problem(problem.to_string()))?;
     if world.run_with_step_limit(Time::NEVER, STEPS_MAX, chart) {
         Ok(())
     } else {

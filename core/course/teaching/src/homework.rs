@@ -259,7 +259,7 @@ impl Homework {
         ];
         let methods: Vec<_> = methods
             .iter()
-            .map(|method| (method, job_set.config(*method).unread_queue_params()))
+            .map(|method| (method, job_set.scenario(*method).unread_queue_params()))
             .collect();
         let is_unused = |(name, other): &(_, Settings)| {
             other != current

@@ -197,14 +197,14 @@ impl SchedulingProblem {
 
     /// Returns the scenario that runs the jobs.
     pub fn scenario(&self) -> Scenario {
-        self.job_set().config(SchedulingMethod::Basic(self.discipline)).scenario
+        self.job_set().scenario(SchedulingMethod::Basic(self.discipline))
     }
 
     /// Recovers the problem from which `scenario` was built, if there is one. A scenario records
     /// only the rules that its discipline uses, so the others come from `rules`.
     pub fn from_scenario(scenario: &Scenario, rules: SchedulingRules) -> Option<Self> {
         let (set, SchedulingMethod::Basic(discipline)) =
-            JobSet::from_config(&scenario.clone().into(), rules.into())?
+            JobSet::from_scenario(&scenario.clone().into(), rules.into())?
         else {
             return None;
         };

@@ -49,7 +49,7 @@ enum Shape {
 }
 
 /// The distributions whose sampling code is too large to inline with the others: the long-tailed
-/// ones, and every [`ServiceTime`].
+/// ones, and those that only a [`ServiceTime`] may have.
 #[derive(Clone, Debug)]
 enum Skewed {
     Lognormal {
@@ -241,12 +241,12 @@ impl Distribution {
 /// [`LONGEST_MICROS`].
 const SHAPE_MIN: f64 = 0.01;
 
-/// The name of an invalid parameter and a message with what was expected. The name is empty if the
+/// The path of an invalid parameter and a message with what was expected. The path is empty if the
 /// distribution has no named parameters.
-pub type Fault = (&'static str, String);
+pub type Fault = (String, String);
 
 fn param_error(param: &'static str, message: String) -> Result<(), Fault> {
-    Err((param, message))
+    Err((param.to_owned(), message))
 }
 
 fn check_positive(param: &'static str, length: Duration) -> Result<(), Fault> {

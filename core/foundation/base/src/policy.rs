@@ -149,8 +149,7 @@ pub enum ScoreUnit {
 pub struct Policy<F: Family> {
     index: usize,
     values: Values,
-    /// The policy's script if `index` is [`script::INDEX`]. Otherwise an unrelated script that is
-    /// only stored here; see [`Policy::script_slot`].
+    /// Invariant: there is a script if and only if `index` is [`script::INDEX`].
     script: Option<Script>,
     entry: &'static Entry<F::Object>,
 }
@@ -180,20 +179,12 @@ impl<F: Family> Policy<F> {
 
     /// Returns the script, if this is a scripted policy.
     pub fn script(&self) -> Option<&Script> {
-        if self.index == script::INDEX { self.script.as_ref() } else { None }
-    }
-
-    /// Returns the stored script, even if it does not implement this policy. The released scenario
-    /// types cannot gain fields, so a script that has no field of its own is stored in a policy
-    /// whose family does not support scripts.
-    #[doc(hidden)]
-    pub fn script_slot(&self) -> Option<&Script> {
         self.script.as_ref()
     }
 
-    #[doc(hidden)]
-    pub fn script_slot_mut(&mut self) -> &mut Option<Script> {
-        &mut self.script
+    /// Returns the script for editing, if this is a scripted policy.
+    pub fn script_mut(&mut self) -> Option<&mut Script> {
+        self.script.as_mut()
     }
 
     /// Returns each parameter with its value.

@@ -113,6 +113,8 @@ fn read_all(name: &str, text: &str, files: &mut Files) -> Result<Imported, Scena
         defaults::ASSUMPTIONS_NOTE
     );
     let scenario = Scenario { title, summary, nodes, ..defaults::base_scenario(services) };
+    // Docker waits for a stopping container before it starts the replacement.
+    let scenario = Scenario { replace_after_stop: true, ..scenario };
     Ok(Imported::new(scenario, std::mem::take(&mut files.notes).into_notes()))
 }
 

@@ -14,13 +14,11 @@
 mod nodes;
 mod periodic;
 
+use super::Imported;
 use super::machine::MachineSize;
 use super::table::{self, ColumnMap, ParsedTable, Purpose, TableError, TableKind};
-use super::{Imported, ImportedConfig};
 use switchyard_base::policy::Policy;
-use switchyard_scenario::{
-    Policies, RunConfig, Scenario, ScenarioError, Source, TaskSpec, VERSION,
-};
+use switchyard_scenario::{Policies, Scenario, ScenarioError, Source, TaskSpec, VERSION};
 use switchyard_text::{Message, message, phrase};
 
 /// The maximum number of task classes. Each class needs a colour and a line in every list.
@@ -31,7 +29,7 @@ pub(super) fn read(
     text: &str,
     map: &ColumnMap,
     size: MachineSize,
-) -> Result<ImportedConfig, TableError> {
+) -> Result<Imported, TableError> {
     let mut table = table::parse_table(text, map, Purpose::Scenario)?;
     let nodes = nodes::generate(&mut table, size)?;
     let count = switchyard_text::count_with_noun(table.tasks.len(), "task");
@@ -42,7 +40,7 @@ pub(super) fn read(
     };
 
     // Notes tell the user what the import guessed or left out.
-    let ParsedTable { tasks, mut notes, mut additions, kind, trailing_note, .. } = table;
+    let ParsedTable { tasks, mut notes, kind, trailing_note, .. } = table;
     if kind == TableKind::Periodic {
         notes.extend(periodic::overload_note(&tasks, &nodes));
     }
@@ -51,9 +49,9 @@ pub(super) fn read(
     let (until, workload) = match kind {
         TableKind::Periodic => {
             let until = periodic::end_time(&tasks, &mut notes);
-            (Some(until), periodic::sources(tasks, until, &mut additions)?)
+            (Some(until), periodic::sources(tasks, until)?)
         }
-        TableKind::Tasks | TableKind::Log => (None, sources(tasks, !additions.is_empty())?),
+        TableKind::Tasks | TableKind::Log => (None, sources(tasks)?),
     };
     notes.extend(trailing_note);
 
@@ -68,8 +66,7 @@ pub(super) fn read(
         policies,
         ..Scenario::default()
     };
-    let Imported { scenario, ignored } = Imported::new(scenario, notes);
-    Ok(ImportedConfig { config: RunConfig::new(scenario, additions), ignored })
+    Ok(Imported::new(scenario, notes))
 }
 
 /// Returns the scenario's policies. If any task has an estimate, predictions use the estimates,
@@ -102,9 +99,10 @@ fn policies(tasks: &[TaskSpec], notes: &mut Vec<Message>) -> Policies {
 }
 
 /// Groups the tasks into one source per class, in order of first appearance. Uses a single source
-/// if `keeps_indices` is set, or if tasks of different classes arrive at the same time, since ties
+/// if a task has I/O bursts, or if tasks of different classes arrive at the same time, since ties
 /// keep their order only within a source.
-fn sources(mut tasks: Vec<TaskSpec>, keeps_indices: bool) -> Result<Vec<Source>, ScenarioError> {
+fn sources(mut tasks: Vec<TaskSpec>) -> Result<Vec<Source>, ScenarioError> {
+    let has_bursts = tasks.iter().any(|task| !task.io_bursts.is_empty());
     let mut classes: Vec<String> = Vec::new();
     let mut arrivals = Vec::with_capacity(tasks.len());
     for task in &mut tasks {
@@ -134,7 +132,7 @@ fn sources(mut tasks: Vec<TaskSpec>, keeps_indices: bool) -> Result<Vec<Source>,
         let (next_time, next_class) = pair[1];
         time == next_time && class != next_class
     });
-    if has_ties || keeps_indices {
+    if has_ties || has_bursts {
         for (task, class_index) in
             tasks.iter_mut().zip(class_indices).filter(|(_, class_index)| *class_index > 0)
         {

@@ -6,7 +6,7 @@
 use super::{Format, decode_text, format_of, gzip};
 use std::io::{self, BufRead, BufReader, Cursor, Read};
 use switchyard_plaintext::encoding;
-use switchyard_scenario::{RunConfig, Scenario, ScenarioError, TEXT_LIMIT, VERSION};
+use switchyard_scenario::{Scenario, ScenarioError, TEXT_LIMIT, VERSION};
 use switchyard_text::message;
 
 /// The number of bytes read at a time, and examined to detect the format.
@@ -137,16 +137,6 @@ pub fn open_long_scenario(
     overrides: &[(&str, &str)],
 ) -> Result<Scenario, ScenarioError> {
     Scenario::parse_long(&decode_text(bytes)?, overrides)
-}
-
-/// Works like [`open_long_scenario`], but returns a `RunConfig`, which covers every key of a
-/// scenario file.
-#[doc(hidden)]
-pub fn open_long_config(
-    bytes: &[u8],
-    overrides: &[(&str, &str)],
-) -> Result<RunConfig, ScenarioError> {
-    RunConfig::parse_long(&decode_text(bytes)?, overrides)
 }
 
 /// A reader that decodes its input to UTF-8, one block of whole lines at a time.

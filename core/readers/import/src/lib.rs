@@ -31,26 +31,21 @@ mod wfcommons;
 use std::borrow::Cow;
 use switchyard_base::yaml;
 use switchyard_plaintext::encoding;
-use switchyard_scenario::{
-    RunConfig, Scenario, ScenarioError, TEXT_LIMIT, repair_yaml, strip_fence,
-};
+use switchyard_scenario::{Scenario, ScenarioError, TEXT_LIMIT, repair_yaml, strip_fence};
 use switchyard_text::{Message, Phrase, message, phrase};
 use table::{ColumnMap, TableError};
 
-pub use input_stream::{InputStream, open_long_config, open_long_scenario};
+pub use input_stream::{InputStream, open_long_scenario};
 #[doc(hidden)]
 pub use machine::MachineSize;
 pub use multi_file::open_several;
 #[doc(hidden)]
 pub use unsupported::UnsupportedFormat;
 
-// `Beside` is the name of `FileLoader` in earlier releases.
-
 /// The result of importing a file.
 #[derive(Clone, Debug, PartialEq)]
 pub struct Imported {
-    /// The scenario, ready to run. That of a Compose file waits for stopping containers, as Docker
-    /// does, only in a [`RunConfig`] that sets `replace_after_stop`.
+    /// The scenario, ready to run.
     pub scenario: Scenario,
     /// Notes on the parts of the file that the scenario omits, one sentence each. They are also in
     /// the scenario's notes.
@@ -70,39 +65,6 @@ impl Imported {
             self.ignored.push(note.into());
         }
         self
-    }
-}
-
-/// An import result like [`Imported`] that also holds the keys for which [`Scenario`] has no field.
-#[doc(hidden)]
-#[derive(Clone, Debug, PartialEq)]
-pub struct ImportedConfig {
-    pub config: RunConfig,
-    pub ignored: Vec<String>,
-}
-
-impl From<Imported> for ImportedConfig {
-    fn from(Imported { scenario, ignored }: Imported) -> Self {
-        Self { config: scenario.into(), ignored }
-    }
-}
-
-impl ImportedConfig {
-    /// Adds the keys that every file of `format` implies.
-    pub fn new(format: Format, imported: Imported) -> Self {
-        let mut complete = Self::from(imported);
-        complete.config.additions.replace_after_stop = format == Format::Compose;
-        complete
-    }
-
-    /// Converts to the public [`Imported`] type, unless that would drop the tasks' I/O bursts.
-    fn into_imported(self) -> Result<Imported, ScenarioError> {
-        let Self { config: RunConfig { scenario, mut additions, .. }, ignored } = self;
-        additions.replace_after_stop = false;
-        if !additions.is_empty() {
-            return Err(ScenarioError::without_position(table::BURSTS_NOT_HELD));
-        }
-        Ok(Imported { scenario, ignored })
     }
 }
 
@@ -154,8 +116,7 @@ pub type FileLoader<'a> = &'a dyn Fn(&str) -> Option<Vec<u8>>;
 ///
 /// # Errors
 /// Returns an error if the file is invalid, with the position of the problem. For an unsupported
-/// format, the error describes what the file appears to be. A table with I/O bursts is refused,
-/// because a [`Scenario`] cannot hold them.
+/// format, the error describes what the file appears to be.
 pub fn open(name: &str, bytes: &[u8]) -> Result<Imported, ScenarioError> {
     open_with_loader(None, name, bytes, &|_| None)
 }
@@ -171,17 +132,6 @@ pub fn open_with_loader(
     bytes: &[u8],
     loader: FileLoader,
 ) -> Result<Imported, ScenarioError> {
-    open_config(format, name, bytes, loader)?.into_imported()
-}
-
-/// Imports a file like [`open_with_loader`], with the keys that its format implies.
-#[doc(hidden)]
-pub fn open_config(
-    format: Option<Format>,
-    name: &str,
-    bytes: &[u8],
-    loader: FileLoader,
-) -> Result<ImportedConfig, ScenarioError> {
     UnsupportedFormat::reject_if_detected(bytes)
         .map_err(|kind| ScenarioError::without_position(kind.to_string()))?;
     let incoming = InputStream::new(bytes).map_err(input_stream::scenario_error)?;
@@ -201,7 +151,7 @@ pub fn open_config(
              清单、WfCommons 工作流或 DOT 图"
         ))
     })?;
-    Ok(ImportedConfig::new(format, import_text(format, name, &text, loader)?))
+    import_text(format, name, &text, loader)
 }
 
 /// Imports a workload log of any length from a stream. `format` is the result of
@@ -215,7 +165,7 @@ pub fn open_log(
     incoming: InputStream,
 ) -> Result<Imported, ScenarioError> {
     let map = ColumnMap::default();
-    open_log_with_columns(format, name, incoming, &map, MachineSize::FromLog)?.into_imported()
+    Ok(open_log_with_columns(format, name, incoming, &map, MachineSize::FromLog)?)
 }
 
 /// Imports a log like [`open_log`], using `map` to assign table headings to columns. The error
@@ -227,10 +177,10 @@ pub fn open_log_with_columns(
     incoming: InputStream,
     map: &ColumnMap,
     size: MachineSize,
-) -> Result<ImportedConfig, TableError> {
+) -> Result<Imported, TableError> {
     if format != Format::Csv {
         let imported = swf::read(title(name), &mut incoming.lines(), size)?;
-        return Ok(validate(format, "", imported)?.into());
+        return Ok(validate(format, "", imported)?);
     }
     // Detecting the number format needs the whole table.
     let bytes = incoming.bytes(usize::MAX).map_err(input_stream::scenario_error)?;
@@ -244,11 +194,8 @@ pub fn open_table_text(
     text: &str,
     map: &ColumnMap,
     size: MachineSize,
-) -> Result<ImportedConfig, TableError> {
-    let ImportedConfig { config: RunConfig { scenario, additions, .. }, ignored } =
-        csv::read(title(name), text, map, size)?;
-    let Imported { scenario, ignored } = validate(Format::Csv, "", Imported { scenario, ignored })?;
-    Ok(ImportedConfig { config: RunConfig::new(scenario, additions), ignored })
+) -> Result<Imported, TableError> {
+    Ok(validate(Format::Csv, "", csv::read(title(name), text, map, size)?)?)
 }
 
 /// Imports a table from memory, using `map` to assign headings to columns.
@@ -257,7 +204,7 @@ pub fn open_table_with_columns(
     name: &str,
     bytes: &[u8],
     map: &ColumnMap,
-) -> Result<ImportedConfig, ScenarioError> {
+) -> Result<Imported, ScenarioError> {
     input_stream::check_decompressed_size(bytes)?;
     Ok(open_log_with_columns(
         Format::Csv,
@@ -319,9 +266,7 @@ fn import_text(
                 .map(|scenario| Imported { scenario, ignored: Vec::new() });
         }
         Format::Swf => swf::read(title, &mut text.as_bytes(), MachineSize::FromLog)?,
-        Format::Csv => {
-            csv::read(title, text, &ColumnMap::default(), MachineSize::FromLog)?.into_imported()?
-        }
+        Format::Csv => csv::read(title, text, &ColumnMap::default(), MachineSize::FromLog)?,
         Format::Compose => compose::read_file(title, text, loader)?,
         Format::Kubernetes => kubernetes::read_file(title, text)?,
         Format::Wfcommons => wfcommons::read_file(title, text)?,

@@ -46,7 +46,7 @@ use switchyard_base::clock::Time;
 use switchyard_base::order::CollectOrdered as _;
 use switchyard_plaintext::calendar;
 use switchyard_plaintext::invisible::remove_invisible;
-use switchyard_scenario::{AddedScenarioKeys, LISTED_TASKS_MAX, ScenarioError, TaskSpec};
+use switchyard_scenario::{LISTED_TASKS_MAX, ScenarioError, TaskSpec};
 use switchyard_text::{Message, Phrase, localise, message, phrase};
 
 pub(super) use conventions::UNIX_TIME_RANGE;
@@ -78,6 +78,10 @@ pub struct Table {
     pub tasks: Vec<TaskSpec>,
     /// Notes on the parts of the table that were not read, one sentence each.
     pub notes: Vec<String>,
+    /// The units that the times were written in, each once and in seconds.
+    pub time_units: Vec<f64>,
+    /// The seconds in the unit of an exercise's table, unless all its times are in seconds anyway.
+    pub exercise_unit: Option<f64>,
 }
 
 /// Reads the tasks of a table: CSV with any usual separator, Markdown, or what a spreadsheet puts
@@ -91,14 +95,9 @@ pub struct Table {
 ///
 /// # Errors
 /// Returns an error if the table is invalid, with the position of the problem. If the header row is
-/// missing, the message suggests one. A table with I/O bursts is refused, because a [`TaskSpec`]
-/// cannot hold them.
+/// missing, the message suggests one.
 pub fn read(text: &str) -> Result<Table, ScenarioError> {
-    let MappedTable { table, additions, .. } = read_with_columns(text, &ColumnMap::default())?;
-    if !additions.is_empty() {
-        return Err(ScenarioError::without_position(BURSTS_NOT_HELD));
-    }
-    Ok(table)
+    Ok(read_with_columns(text, &ColumnMap::default())?)
 }
 
 /// Returns the note that names the sheet that was chosen from a workbook with several.
@@ -111,51 +110,30 @@ pub fn sheet_note(name: &str) -> String {
     )
 }
 
-/// The error of the functions whose result cannot hold I/O bursts.
-pub(super) const BURSTS_NOT_HELD: Phrase = phrase!(
-    "the table has I/O bursts, which this function cannot return: convert it with switchyard \
-     import csv, and read the result as a RunConfig",
-    "表格含有 I/O 时间，这个函数无法返回：请先用 switchyard import csv 转换，再把结果读取为 RunConfig"
-);
-
 /// The note added when the tasks' memory exceeds what a node can have.
 pub(super) const MEMORY_DROPPED_NOTE: Phrase = phrase!(
     "memory is left out, and holds no job back: the jobs used more than a node can have, 4 TB",
     "内存未计入，不会使作业等待：作业使用的内存超过了一个节点的上限 4 TB"
 );
 
-/// A table with the details that cannot be added to [`Table`] without breaking the public API.
-#[doc(hidden)]
-#[derive(Debug)]
-#[non_exhaustive]
-pub struct MappedTable {
-    pub table: Table,
-    /// The I/O bursts of the tasks, stored under workload source 0.
-    pub additions: AddedScenarioKeys,
-    /// The units that the times were written in, each once and in seconds.
-    pub time_units: Vec<f64>,
-    /// The seconds in the unit of an exercise's table, unless all its times are in seconds anyway.
-    pub exercise_unit: Option<f64>,
-}
-
 /// Reads a table, using the user's `map` to assign headings to columns.
 #[doc(hidden)]
-pub fn read_with_columns(text: &str, map: &ColumnMap) -> Result<MappedTable, TableError> {
+pub fn read_with_columns(text: &str, map: &ColumnMap) -> Result<Table, TableError> {
     read_for(text, map, Purpose::Scenario)
 }
 
 /// Reads only the names, arrivals, bursts, priorities and deadlines of a table, and notes its other
-/// columns. A second of the result stands for [`MappedTable::exercise_unit`].
+/// columns. A second of the result stands for [`Table::exercise_unit`].
 #[doc(hidden)]
-pub fn read_exercise(text: &str, map: &ColumnMap) -> Result<MappedTable, TableError> {
+pub fn read_exercise(text: &str, map: &ColumnMap) -> Result<Table, TableError> {
     read_for(text, map, Purpose::Exercise)
 }
 
-fn read_for(text: &str, map: &ColumnMap, purpose: Purpose) -> Result<MappedTable, TableError> {
-    let ParsedTable { tasks, notes, trailing_note, additions, time_units, exercise_unit, .. } =
+fn read_for(text: &str, map: &ColumnMap, purpose: Purpose) -> Result<Table, TableError> {
+    let ParsedTable { tasks, notes, trailing_note, time_units, exercise_unit, .. } =
         parse_table(text, map, purpose)?;
     let notes = notes.into_iter().chain(trailing_note).map(String::from).collect();
-    Ok(MappedTable { table: Table { tasks, notes }, additions, time_units, exercise_unit })
+    Ok(Table { tasks, notes, time_units, exercise_unit })
 }
 
 /// Returns a heading for every column that the reader recognises.
@@ -168,8 +146,6 @@ pub fn known_columns() -> impl Iterator<Item = &'static str> {
 pub(super) struct ParsedTable {
     pub tasks: Vec<TaskSpec>,
     pub notes: Vec<Message>,
-    /// The I/O bursts of the tasks.
-    pub additions: AddedScenarioKeys,
     pub kind: TableKind,
     /// The time at which each task started, if the table records it.
     pub starts: Vec<Option<Time>>,
@@ -237,7 +213,7 @@ pub(super) fn parse_table(
     let processors = text.lines().take(sheet::HEAD_LINES_MAX).find_map(stated_processors);
     notes.note_header(&sheet, &conventions);
 
-    let Rows { mut tasks, starts, additions } = read_rows(&sheet, &conventions, &mut notes)?;
+    let Rows { mut tasks, starts } = read_rows(&sheet, &conventions, &mut notes)?;
     if tasks.is_empty() {
         let reason = phrase!(
             "none of them started, or their submit and run times are unknown",
@@ -290,7 +266,6 @@ pub(super) fn parse_table(
     Ok(ParsedTable {
         tasks,
         notes,
-        additions,
         kind,
         starts,
         processors,
@@ -310,8 +285,6 @@ struct Rows {
     tasks: Vec<TaskSpec>,
     /// The recorded start of each task.
     starts: Vec<Option<Time>>,
-    /// The I/O bursts of the tasks.
-    additions: AddedScenarioKeys,
 }
 
 fn read_rows(
@@ -319,7 +292,6 @@ fn read_rows(
     conventions: &TableConventions,
     notes: &mut Notes,
 ) -> Result<Rows, ScenarioError> {
-    let mut additions = AddedScenarioKeys::default();
     let mut tasks = Vec::new();
     let mut starts = Vec::new();
     let mut priorities = Vec::new();
@@ -346,13 +318,9 @@ fn read_rows(
         }
 
         let bursts = row.bursts()?;
-        let task = row.to_task(bursts.as_ref().map(|parsed| parsed.bursts.work))?;
+        let mut task = row.to_task(bursts.as_ref().map(|parsed| parsed.bursts.work))?;
         notes.note_row(&row, bursts.as_ref(), &sheet.header);
-        additions.set_io_bursts(
-            0,
-            tasks.len(),
-            bursts.map(|parsed| parsed.bursts.io).unwrap_or_default(),
-        );
+        task.io_bursts = bursts.map(|parsed| parsed.bursts.io).unwrap_or_default();
         if tasks.len() == LISTED_TASKS_MAX {
             return Err(ScenarioError::without_position(message!(
                 "more than {LISTED_TASKS_MAX} tasks",
@@ -374,7 +342,7 @@ fn read_rows(
 
     slurm::rank_priorities(&mut tasks, &priorities);
     resolve_predecessors(&mut tasks, &ids);
-    Ok(Rows { tasks, starts, additions })
+    Ok(Rows { tasks, starts })
 }
 
 /// Returns whether a log row is a job that can be simulated. `last_job_id` tracks the ID of the

@@ -2,10 +2,10 @@
 
 use crate::goal::{Goal, GoalKind};
 use crate::setting::Setting;
-use crate::suspect::{Suspect, config_with};
+use crate::suspect::{Suspect, scenario_with};
 use std::rc::Rc;
 use switchyard_base::clock::Time;
-use switchyard_scenario::RunConfig;
+use switchyard_scenario::Scenario;
 use switchyard_world::expect::{ExpectationResult, check_expectations};
 use switchyard_world::system::SystemHistory;
 use switchyard_world::world::World;
@@ -59,7 +59,7 @@ type VariantTrial = ((usize, usize), Option<Rc<Trial>>);
 
 /// The runs of one scenario, which all of its goals share.
 pub struct Experiments<'a> {
-    config: &'a RunConfig,
+    scenario: &'a Scenario,
     pub goals: Vec<Goal>,
     pub suspects: Vec<Suspect>,
     pub settings: Vec<Setting>,
@@ -72,19 +72,19 @@ pub struct Experiments<'a> {
 
 impl<'a> Experiments<'a> {
     /// Runs `config` as it is. Returns `None` if it cannot be run.
-    pub fn new(config: &'a RunConfig, budget: Budget) -> Option<Self> {
-        let goals = Goal::all(&config.scenario);
-        let mut original = Trial::run(World::from_config(config).ok()?, config, &goals, u64::MAX)?;
-        let suspects = Suspect::all(config, &original.history);
+    pub fn new(scenario: &'a Scenario, budget: Budget) -> Option<Self> {
+        let goals = Goal::all(&scenario);
+        let mut original = Trial::run(World::new(scenario).ok()?, scenario, &goals, u64::MAX)?;
+        let suspects = Suspect::all(scenario, &original.history);
         original.kept = vec![true; suspects.len()];
 
         let has_run = !original.history.windows.is_empty();
-        let settings = if has_run { Setting::all(config, &original.history) } else { Vec::new() };
+        let settings = if has_run { Setting::all(scenario, &original.history) } else { Vec::new() };
 
         let original = Rc::new(original);
         let trials = vec![Rc::clone(&original)];
         Some(Self {
-            config,
+            scenario,
             goals,
             suspects,
             settings,
@@ -106,7 +106,7 @@ impl<'a> Experiments<'a> {
             return Some(Rc::clone(trial));
         }
 
-        let trial = self.run(&config_with(self.config, &self.suspects, &is_kept))?;
+        let trial = self.run(&scenario_with(self.scenario, &self.suspects, &is_kept))?;
         let trial = Rc::new(Trial { kept: is_kept, ..trial });
         self.trials.push(Rc::clone(&trial));
         Some(trial)
@@ -123,7 +123,7 @@ impl<'a> Experiments<'a> {
             return None;
         }
 
-        let trial = self.run(&self.settings[setting].variants[variant].apply(self.config));
+        let trial = self.run(&self.settings[setting].variants[variant].apply(self.scenario));
         let trial = trial.filter(|trial| !trial.history.windows.is_empty()).map(Rc::new);
         self.variant_trials.push((key, trial.clone()));
         trial
@@ -136,15 +136,15 @@ impl<'a> Experiments<'a> {
     }
 
     /// Runs `config` at the expense of the budget.
-    fn run(&mut self, config: &RunConfig) -> Option<Trial> {
+    fn run(&mut self, scenario: &Scenario) -> Option<Trial> {
         if self.remaining.runs == 0 || self.remaining.steps < self.original.steps {
             return None;
         }
 
-        let world = World::from_config(config).ok()?;
+        let world = World::new(scenario).ok()?;
         let steps_max = self.original.steps.saturating_mul(STEPS_FACTOR_MAX).max(STEPS_ALLOWED);
         let steps_max = steps_max.min(self.remaining.steps);
-        let trial = Trial::run(world, config, &self.goals, steps_max);
+        let trial = Trial::run(world, scenario, &self.goals, steps_max);
         self.remaining.runs -= 1;
         self.remaining.steps -= trial.as_ref().map_or(steps_max, |trial| trial.steps);
         trial
@@ -153,13 +153,13 @@ impl<'a> Experiments<'a> {
 
 impl Trial {
     /// Runs `world`, which is new, to its end. Returns `None` if that takes over `steps_max` steps.
-    fn run(mut world: World, config: &RunConfig, goals: &[Goal], steps_max: u64) -> Option<Self> {
+    fn run(mut world: World, scenario: &Scenario, goals: &[Goal], steps_max: u64) -> Option<Self> {
         world.record_system();
         if !world.run_with_step_limit(Time::NEVER, steps_max, &mut ()) {
             return None;
         }
 
-        let checked = check_expectations(&config.scenario, &world.view(), &world);
+        let checked = check_expectations(&scenario, &world.view(), &world);
         let mut results = Vec::new();
         for goal in goals {
             let result = checked.iter().find(|result| result.name == goal.metric)?;

@@ -3,7 +3,7 @@
 use crate::demand::{Period, index_of_max};
 use crate::report::CauseKind;
 use switchyard_base::clock::Time;
-use switchyard_scenario::{Input, Intervention, Step};
+use switchyard_scenario::{Input, Step};
 use switchyard_world::system::ReplicaWindow;
 use switchyard_world::view::Health;
 
@@ -68,7 +68,7 @@ impl Period<'_> {
     /// Returns the last flush or outage of a cache tier from `since` on.
     pub fn cache_fault(&self, tier: usize, since: Time) -> Option<Trigger> {
         self.inputs_since(since).iter().rev().find_map(|step| {
-            if let Some(Intervention::FlushCache(target)) = step.input.intervention() {
+            if let Input::Flush(target) = &step.input {
                 let is_hit = self.topology.tier_of_class(target) == Some(tier)
                     || self.has_replica(tier, target);
                 return is_hit.then(|| self.tier_trigger(CauseKind::Flush, tier, step.at));

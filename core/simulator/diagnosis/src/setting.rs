@@ -9,7 +9,7 @@ mod requests;
 use crate::bottleneck::Limit;
 use crate::finding::{Finding, Phase};
 use crate::report::CauseKind;
-use switchyard_scenario::RunConfig;
+use switchyard_scenario::Scenario;
 use switchyard_text::Text;
 use switchyard_world::system::SystemHistory;
 
@@ -46,16 +46,16 @@ pub enum SettingKind {
 pub struct Variant {
     /// The start of a sentence about the run, such as "without the retries to db".
     pub condition: Text,
-    edit: Box<dyn Fn(&mut RunConfig)>,
+    edit: Box<dyn Fn(&mut Scenario)>,
 }
 
 impl Setting {
     /// Returns the settings worth testing in the run of `config`, which `history` has recorded.
-    pub fn all(config: &RunConfig, history: &SystemHistory) -> Vec<Self> {
-        let mut settings = healing::settings(config, history);
-        settings.extend(requests::settings(config, history));
-        settings.extend(healing::missing(config, history));
-        settings.extend(capacity::settings(config, history));
+    pub fn all(scenario: &Scenario, history: &SystemHistory) -> Vec<Self> {
+        let mut settings = healing::settings(scenario, history);
+        settings.extend(requests::settings(scenario, history));
+        settings.extend(healing::missing(scenario, history));
+        settings.extend(capacity::settings(scenario, history));
         settings
     }
 
@@ -94,13 +94,13 @@ impl Setting {
 
 impl Variant {
     /// Returns `config` with this value.
-    pub fn apply(&self, config: &RunConfig) -> RunConfig {
-        let mut config = config.clone();
-        (self.edit)(&mut config);
-        config
+    pub fn apply(&self, scenario: &Scenario) -> Scenario {
+        let mut scenario = scenario.clone();
+        (self.edit)(&mut scenario);
+        scenario
     }
 
-    fn new(condition: Text, edit: impl Fn(&mut RunConfig) + 'static) -> Self {
+    fn new(condition: Text, edit: impl Fn(&mut Scenario) + 'static) -> Self {
         Self { condition, edit: Box::new(edit) }
     }
 }

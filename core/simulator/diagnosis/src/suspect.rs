@@ -7,9 +7,7 @@ use crate::report::CauseKind;
 use crate::template::{Template, fill};
 use switchyard_base::clock::{Duration, Time};
 use switchyard_base::numbers::format_seconds;
-use switchyard_scenario::{
-    Arrivals, Autoscale, Distribution, Failure, PaceSelect, RunConfig, Step,
-};
+use switchyard_scenario::{Arrivals, Autoscale, Distribution, Failure, PaceSelect, Scenario, Step};
 use switchyard_text::Text;
 use switchyard_world::system::SystemHistory;
 
@@ -59,10 +57,10 @@ enum Removal {
 
 impl Suspect {
     /// Returns the changes in the run of `config`, which `history` has recorded.
-    pub fn all(config: &RunConfig, history: &SystemHistory) -> Vec<Self> {
-        let mut suspects = steps::suspects(&config.scenario, history);
-        suspects.extend(load::suspects(config));
-        for (index, alarm) in config.scenario.alarms.iter().enumerate() {
+    pub fn all(scenario: &Scenario, history: &SystemHistory) -> Vec<Self> {
+        let mut suspects = steps::suspects(&scenario, history);
+        suspects.extend(load::suspects(scenario));
+        for (index, alarm) in scenario.alarms.iter().enumerate() {
             if !alarm.then.is_empty() {
                 let name = &["the action of the alarm {0}", "告警 {0} 执行了操作"];
                 let is_action = |step: &&Step| alarm.then.iter().any(|it| it.input == step.input);
@@ -71,12 +69,12 @@ impl Suspect {
                 suspects.push(Self { may_help: true, ..suspect });
             }
         }
-        if let Some(autoscale) = &config.scenario.autoscale {
+        if let Some(autoscale) = &scenario.autoscale {
             add_autoscalers(&mut suspects, autoscale, history);
         }
 
-        add_failing_containers(&mut suspects, config, history);
-        for (index, source) in config.scenario.workload.iter().enumerate() {
+        add_failing_containers(&mut suspects, scenario, history);
+        for (index, source) in scenario.workload.iter().enumerate() {
             if source.poison > 0.0 {
                 let name = &[
                     "the crash of workers on poison requests of {0}",
@@ -85,11 +83,11 @@ impl Suspect {
                 suspects.push(Self::new(name, &source.class, Time::ZERO, Removal::Poison(index)));
             }
         }
-        if config.scenario.faults.is_some() || config.scenario.redundancy.is_some() {
+        if scenario.faults.is_some() || scenario.redundancy.is_some() {
             let name = &["the series of random faults", "随机故障接连发生"];
             suspects.push(Self::new(name, "", Time::ZERO, Removal::RandomFaults));
         }
-        if config.scenario.errors.as_ref().is_some_and(steps::injects_errors) {
+        if scenario.errors.as_ref().is_some_and(steps::injects_errors) {
             let name = &["the injection of errors", "注入了错误"];
             suspects.push(Self::new(name, "", Time::ZERO, Removal::Errors));
         }
@@ -108,71 +106,73 @@ impl Suspect {
 }
 
 /// Returns `config` with only those of `suspects` whose entry in `kept` is true.
-pub fn config_with(config: &RunConfig, suspects: &[Suspect], kept: &[bool]) -> RunConfig {
-    let mut config = config.clone();
-    let mut is_step_kept = vec![true; config.scenario.script.len()];
+pub fn scenario_with(scenario: &Scenario, suspects: &[Suspect], kept: &[bool]) -> Scenario {
+    let mut scenario = scenario.clone();
+    let mut is_step_kept = vec![true; scenario.script.len()];
     for (suspect, _) in suspects.iter().zip(kept).filter(|(_, is_kept)| !**is_kept) {
-        suspect.removal.apply(&mut config, &mut is_step_kept);
+        suspect.removal.apply(&mut scenario, &mut is_step_kept);
     }
 
     let mut is_step_kept = is_step_kept.into_iter();
-    config.scenario.script.retain(|_| is_step_kept.next() == Some(true));
-    config
+    scenario.script.retain(|_| is_step_kept.next() == Some(true));
+    scenario
 }
 
 impl Removal {
     /// Edits `config`. Steps are only marked in `is_step_kept`, so that their indices stay valid.
-    fn apply(&self, config: &mut RunConfig, is_step_kept: &mut [bool]) {
+    fn apply(&self, scenario: &mut Scenario, is_step_kept: &mut [bool]) {
         match self {
             Self::Steps(steps) => {
                 for &step in steps {
                     is_step_kept[step] = false;
                 }
             }
-            Self::Rates(source, indices) => config.edit_source(*source, |_, added| {
-                if let Some(table) = &mut added.arrivals {
+            Self::Rates(source, indices) => {
+                if let Some(Arrivals::Table(table)) = &mut scenario.workload[*source].arrivals {
                     let floor = load::floor(&table.rows, indices[0]);
                     for &index in indices {
                         table.rows[index].rate = table.rows[index].rate.min(floor);
                     }
                 }
-            }),
-            Self::Alarm(index) => config.scenario.alarms[*index].then.clear(),
-            Self::Steady(source, rate) => set_rate(config, *source, *rate),
+            }
+            Self::Alarm(index) => scenario.alarms[*index].then.clear(),
+            Self::Steady(source, rate) => set_rate(scenario, *source, *rate),
             // A source keeps its index, which seeds the random streams of those after it. The
             // format has no source that sends nothing at all.
-            Self::Source(source) if config.scenario.workload[*source].arrivals.is_some() => {
-                set_rate(config, *source, f64::EPSILON)
+            Self::Source(source) if scenario.workload[*source].arrivals.is_some() => {
+                set_rate(scenario, *source, f64::EPSILON)
             }
-            Self::Source(source) => config.edit_source(*source, |source, _| {
+            Self::Source(source) => {
+                let source = &mut scenario.workload[*source];
+
                 source.limit = Some(1);
-                source.service = Some(Distribution::Fixed(Duration(1)));
-            }),
-            Self::ScaleDown(index) => edit_autoscale(config, &|autoscale| {
+                source.service = Some(Distribution::Fixed(Duration(1)).into());
+            }
+            Self::ScaleDown(index) => edit_autoscale(scenario, &|autoscale| {
                 autoscale.services[*index].down.select = PaceSelect::Disabled;
             }),
-            Self::ContainerFailures(index) => config.scenario.services[*index].fails = None,
-            Self::Poison(source) => config.edit_source(*source, |source, _| source.poison = 0.0),
-            Self::NodeScaleDown => edit_autoscale(config, &|autoscale| {
+            Self::ContainerFailures(index) => scenario.services[*index].fails = None,
+            Self::Poison(source) => scenario.workload[*source].poison = 0.0,
+            Self::NodeScaleDown => edit_autoscale(scenario, &|autoscale| {
                 autoscale.nodes.threshold = 0.0;
                 autoscale.nodes.consolidate = false;
             }),
-            Self::SpotInterruptions => edit_autoscale(config, &|autoscale| {
+            Self::SpotInterruptions => edit_autoscale(scenario, &|autoscale| {
                 for pool in &mut autoscale.pools {
                     pool.spot = None;
                 }
             }),
             Self::RandomFaults => {
-                config.scenario.faults = None;
-                if let Some(redundancy) = &mut config.scenario.redundancy {
+                scenario.faults = None;
+                if let Some(redundancy) = &mut scenario.redundancy {
                     redundancy.mttf = NO_FAILURE;
                     redundancy.zone_mttf = None;
                     redundancy.region_mttf = None;
                 }
             }
-            Self::Loss => config.scenario.network.loss = 0.0,
+            Self::Loss => scenario.network.loss = 0.0,
             Self::Errors => {
-                if let Some(errors) = &mut config.scenario.errors {
+                if let Some(errors) = &mut scenario.errors {
                     errors.rate = 0.0;
                     errors.nodes.clear();
                 }
@@ -184,10 +184,10 @@ impl Removal {
 /// Adds the services whose containers exit or hang by themselves.
 fn add_failing_containers(
     suspects: &mut Vec<Suspect>,
-    config: &RunConfig,
+    scenario: &Scenario,
     history: &SystemHistory,
 ) {
-    for (index, service) in config.scenario.services.iter().enumerate() {
+    for (index, service) in scenario.services.iter().enumerate() {
         let name = match service.fails.as_ref().map(|fails| fails.how) {
             Some(Failure::Hang) => &["the hanging of containers of {0}", "{0} 的容器卡死"],
             Some(Failure::Exit) => &["the failure of containers of {0}", "{0} 的容器异常退出"],
@@ -228,15 +228,12 @@ fn add_autoscalers(suspects: &mut Vec<Suspect>, autoscale: &Autoscale, history: 
     }
 }
 
-fn set_rate(config: &mut RunConfig, source: usize, rate: f64) {
-    config.edit_source(source, |source, added| {
-        added.arrivals = None;
-        source.arrivals = Some(Arrivals::Poisson { rate });
-    });
+fn set_rate(scenario: &mut Scenario, source: usize, rate: f64) {
+    scenario.workload[source].arrivals = Some(Arrivals::Poisson { rate });
 }
 
-pub fn edit_autoscale(config: &mut RunConfig, edit: &dyn Fn(&mut Autoscale)) {
-    if let Some(shared) = &mut config.scenario.autoscale {
+pub fn edit_autoscale(scenario: &mut Scenario, edit: &dyn Fn(&mut Autoscale)) {
+    if let Some(shared) = &mut scenario.autoscale {
         let mut autoscale = Autoscale::clone(shared);
         edit(&mut autoscale);
         *shared = autoscale.into();

@@ -12,7 +12,7 @@ use crate::wording::account::{Account, Findings, account, isolating_condition, w
 use crate::wording::observation::{self, Observation};
 use std::rc::Rc;
 use switchyard_base::clock::Time;
-use switchyard_scenario::RunConfig;
+use switchyard_scenario::Scenario;
 use switchyard_text::{Language, Text};
 
 /// The most settings that are named as better for one goal.
@@ -62,8 +62,8 @@ struct Isolated {
 
 /// Runs `config`, and runs it again without its faults and other changes, and with other values of
 /// its settings. Returns a verdict for each missed goal.
-pub fn confirm_causes(config: &RunConfig, budget: Budget) -> Vec<Verdict> {
-    let Some(mut experiments) = Experiments::new(config, budget) else { return Vec::new() };
+pub fn confirm_causes(scenario: &Scenario, budget: Budget) -> Vec<Verdict> {
+    let Some(mut experiments) = Experiments::new(scenario, budget) else { return Vec::new() };
 
     // The changes of all goals come first, so that the settings get only what is left of the budget.
     let mut searches = Vec::new();

@@ -2,8 +2,8 @@
 //! class, lists them, and the graph that they form.
 
 use crate::check::{CheckResult, common::check_range};
-use crate::{AddedScenarioKeys, DEFAULT_CLASS, Problem, Scenario, is_default, is_one, one};
-use serde::de::{self, value::MapAccessDeserializer};
+use crate::{DEFAULT_CLASS, Problem, Scenario, is_default, is_one, one};
+use serde::de::{self, value::MapAccessDeserializer, value::SeqAccessDeserializer};
 use serde::{Deserialize, Deserializer, Serialize, Serializer};
 use std::collections::BTreeMap;
 use std::fmt;
@@ -70,6 +70,11 @@ impl Call {
         }
     }
 
+    /// Returns whether the call sets nothing but its class.
+    fn is_plain(&self) -> bool {
+        *self == Self::to(&self.class)
+    }
+
     /// Checks the call's own keys. The path of a problem is relative to the call.
     pub(crate) fn check(&self) -> CheckResult {
         check_range("probability", self.probability, 0.0, 1.0)?;
@@ -84,7 +89,7 @@ impl Call {
 
 impl Serialize for Call {
     fn serialize<S: Serializer>(&self, serializer: S) -> Result<S::Ok, S::Error> {
-        if *self == Self::to(&self.class) {
+        if self.is_plain() {
             self.class.serialize(serializer)
         } else {
             Self::serialize(self, serializer)
@@ -118,28 +123,90 @@ impl<'de> de::Visitor<'de> for CallVisitor {
     }
 }
 
-impl AddedScenarioKeys {
-    /// Returns the calls of `scenario.workload[index]`, whether they were written as a list or as a
-    /// single class name. A further source of a class may have those of the first.
-    pub fn calls(&self, scenario: &Scenario, index: usize) -> Vec<Call> {
-        let index = self.calls_origin(scenario, index);
-        match &self.source(index).calls[..] {
-            [] => scenario.workload[index].calls.as_deref().map(Call::to).into_iter().collect(),
-            listed => listed.to_vec(),
+/// The calls of a source, in the form in which they were written. It dereferences to their list.
+#[derive(Clone, Debug, PartialEq)]
+pub enum Calls {
+    /// A single call, which is written without a list if it has only a class: `calls: db`.
+    One(Call),
+    /// A list of calls. An empty list declines the calls of the class's first source.
+    List(Vec<Call>),
+}
+
+impl From<Vec<Call>> for Calls {
+    /// Returns the shortest form of `calls`.
+    fn from(calls: Vec<Call>) -> Self {
+        match &calls[..] {
+            [only] if only.is_plain() => Self::One(only.clone()),
+            _ => Self::List(calls),
         }
     }
+}
 
-    /// Returns the index of the source whose `calls` apply to the source at `index`.
-    pub(crate) fn calls_origin(&self, scenario: &Scenario, index: usize) -> usize {
-        let added = self.source(index);
-        let sets_calls = scenario.workload[index].calls.is_some()
-            || !added.calls.is_empty()
-            || added.empty_lists.calls;
-        if sets_calls { index } else { scenario.class_origin(index) }
+impl std::ops::Deref for Calls {
+    type Target = [Call];
+
+    fn deref(&self) -> &[Call] {
+        match self {
+            Self::One(call) => std::slice::from_ref(call),
+            Self::List(calls) => calls,
+        }
+    }
+}
+
+impl std::ops::DerefMut for Calls {
+    fn deref_mut(&mut self) -> &mut [Call] {
+        match self {
+            Self::One(call) => std::slice::from_mut(call),
+            Self::List(calls) => calls,
+        }
+    }
+}
+
+impl Serialize for Calls {
+    fn serialize<S: Serializer>(&self, serializer: S) -> Result<S::Ok, S::Error> {
+        match self {
+            Self::One(call) if call.is_plain() => call.class.serialize(serializer),
+            _ => serializer.collect_seq(self.iter()),
+        }
+    }
+}
+
+impl<'de> Deserialize<'de> for Calls {
+    fn deserialize<D: Deserializer<'de>>(deserializer: D) -> Result<Self, D::Error> {
+        deserializer.deserialize_any(CallsVisitor)
+    }
+}
+
+struct CallsVisitor;
+
+impl<'de> de::Visitor<'de> for CallsVisitor {
+    type Value = Calls;
+
+    fn expecting(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
+        f.write_str(phrase!("a class, or a list of calls", "类别名，或调用列表").localised())
+    }
+
+    fn visit_str<E>(self, class: &str) -> Result<Calls, E> {
+        Ok(Calls::One(Call::to(class)))
+    }
+
+    fn visit_seq<A: de::SeqAccess<'de>>(self, list: A) -> Result<Calls, A::Error> {
+        Vec::deserialize(SeqAccessDeserializer::new(list)).map(Calls::List)
     }
 }
 
 impl Scenario {
+    /// Returns the calls that the tasks of the source at `index` make. A further source of a class
+    /// may have those of the first.
+    pub fn calls_of(&self, index: usize) -> &[Call] {
+        self.workload[self.calls_origin(index)].listed_calls()
+    }
+
+    /// Returns the index of the source whose `calls` apply to the source at `index`.
+    pub(crate) fn calls_origin(&self, index: usize) -> usize {
+        if self.workload[index].calls.is_some() { index } else { self.class_origin(index) }
+    }
+
     /// Returns the index of the source from which the source at `index` takes the nodes, calls,
     /// keys, timeout and retry that it does not set: the first of its class. Sources of the default
     /// class are unrelated, so each is its own origin.
@@ -204,11 +271,11 @@ impl CallGraph {
     ///
     /// # Errors
     /// Returns an error if a class cannot be called, or the calls form a cycle or exceed a limit.
-    pub fn new(scenario: &Scenario, additions: &AddedScenarioKeys) -> Result<Self, Problem> {
+    pub fn new(scenario: &Scenario) -> Result<Self, Problem> {
         let sources = scenario.first_sources();
         let mut graph = Self { depths: vec![0; scenario.workload.len()], ..Self::default() };
         for caller in 0..scenario.workload.len() {
-            graph.stages.push(resolve_stages(scenario, additions, &sources, caller)?);
+            graph.stages.push(resolve_stages(scenario, &sources, caller)?);
         }
         graph.sort(scenario)?;
         graph.check_size().map(|()| graph)
@@ -221,11 +288,11 @@ impl CallGraph {
 
     /// Returns the caller, callee and probability of every call, with callers before their callees.
     /// The probability is `None` behind a cache, because only a run tells how often that misses.
-    pub fn flows(&self, additions: &AddedScenarioKeys) -> Vec<(usize, usize, Option<f64>)> {
+    pub fn flows(&self, scenario: &Scenario) -> Vec<(usize, usize, Option<f64>)> {
         let mut flows = Vec::new();
         for &caller in &self.order {
             for call in self.stages[caller].iter().flatten() {
-                let is_known = call.on_miss.is_none() && additions.source(caller).cache.is_none();
+                let is_known = call.on_miss.is_none() && scenario.workload[caller].cache.is_none();
                 flows.push((caller, call.callee, is_known.then_some(call.probability)));
             }
         }
@@ -311,17 +378,16 @@ impl CallGraph {
 /// Resolves the calls of the source at index `caller`. `sources` is [`Scenario::first_sources`].
 fn resolve_stages(
     scenario: &Scenario,
-    additions: &AddedScenarioKeys,
     sources: &BTreeMap<&str, usize>,
     caller: usize,
 ) -> Result<Vec<CallStage>, Problem> {
-    let calls = additions.calls(scenario, caller);
+    let calls = scenario.calls_of(caller);
     let mut stages: Vec<CallStage> = Vec::new();
     // The position of the latest finished call to each cache.
     let mut lookups = BTreeMap::new();
     let mut position = 0;
 
-    for written in Call::stages(&calls) {
+    for written in Call::stages(calls) {
         let mut stage = CallStage::new();
         for call in written {
             let callee = find_source(sources, &call.class).map_err(|text| problem(caller, text))?;
@@ -336,7 +402,7 @@ fn resolve_stages(
             let on_miss = call.on_miss.as_deref().map(|cache| {
                 lookups.get(cache).copied().ok_or_else(|| {
                     let path = format!("workload.{caller}.calls.{position}.on_miss");
-                    Problem::new(path, explain_missing_lookup(additions, sources, cache))
+                    Problem::new(path, explain_missing_lookup(scenario, sources, cache))
                 })
             });
             stage.push(ResolvedCall {
@@ -352,7 +418,7 @@ fn resolve_stages(
         }
 
         for call in &stage {
-            if !call.is_async && additions.source(call.callee).cache.is_some() {
+            if !call.is_async && scenario.workload[call.callee].cache.is_some() {
                 lookups.insert(scenario.workload[call.callee].class.as_str(), call.position);
             }
         }
@@ -376,13 +442,13 @@ pub(crate) fn find_source(sources: &BTreeMap<&str, usize>, class: &str) -> Resul
 }
 
 fn explain_missing_lookup(
-    additions: &AddedScenarioKeys,
+    scenario: &Scenario,
     sources: &BTreeMap<&str, usize>,
     cache: &str,
 ) -> Message {
     match find_source(sources, cache) {
         Err(message) => message,
-        Ok(index) if additions.source(index).cache.is_none() => message!(
+        Ok(index) if scenario.workload[index].cache.is_none() => message!(
             "class {cache:?} never misses, because it has no cache: set workload.{index}.cache",
             "类别“{cache}”没有缓存，也就不会未命中：请设置 workload.{index}.cache"
         ),

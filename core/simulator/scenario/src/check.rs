@@ -4,7 +4,7 @@
 //! follows the same rules as one from a file. Only the first problem is reported, because users fix
 //! one at a time.
 
-pub(crate) mod additions;
+mod bursts;
 mod batch;
 mod compare;
 mod elastic;
@@ -19,7 +19,7 @@ mod tiers;
 pub use elastic::DATA_NODES_MAX;
 pub use resilience::ResilienceContext;
 
-use super::{Binding, Policies, Scenario, VERSION};
+use super::{Binding, Multiprogramming, Policies, Scenario, Tiers, VERSION};
 use common::{LargestNodes, RegionRule, Regions};
 use std::cell::LazyCell;
 use std::collections::BTreeSet;
@@ -191,7 +191,51 @@ impl Scenario {
                 .map_err(|problem| problem.within("then").within(index).within("alarms"))?;
         }
 
-        self.check_expectations()
+        self.check_expectations()?;
+        common::check_duration("context_switch", self.context_switch)?;
+        self.check_warm_up()?;
+
+        let tiers = Tiers::new(self)?;
+        self.check_multiprogramming(&tiers)?;
+        bursts::check(self, &tiers)?;
+        shards::check(self, &tiers)?;
+        tiers::check(self, &tiers)
+    }
+
+    fn check_warm_up(&self) -> CheckResult {
+        common::check_duration("warm_up", self.warm_up)?;
+        if self.until.is_some_and(|until| self.warm_up.0 >= until.0) {
+            return Err(Problem::new(
+                "warm_up",
+                phrase!("the warm-up must end before the run does", "预热必须在运行结束之前结束"),
+            ));
+        }
+        Ok(())
+    }
+
+    fn check_multiprogramming(&self, tiers: &Tiers) -> CheckResult {
+        let Some(multiprogramming) = self.multiprogramming else { return Ok(()) };
+        if !Multiprogramming::is_valid_limit(multiprogramming.limit) {
+            let max = Multiprogramming::LIMIT_MAX;
+            return Err(Problem::new(
+                "multiprogramming.limit",
+                message!("expected 1 to {max} tasks", "应为 1 到 {max} 个任务"),
+            ));
+        }
+        if self.control.is_some()
+            || self.batch.is_some()
+            || self.has_clients()
+            || tiers.has_shared_queue()
+        {
+            return Err(Problem::new(
+                "multiprogramming",
+                phrase!(
+                    "a single dispatcher must admit every task, so the run cannot have control, batch, shared queues or clients that wait for answers",
+                    "所有任务都要由同一个调度器调入内存，因此不能有 control、batch、共享队列或等待应答的客户端"
+                ),
+            ));
+        }
+        Ok(())
     }
 
     fn check_logs(&self, control_node_names: &[String]) -> CheckResult {

@@ -2,6 +2,12 @@
 
 #![allow(clippy::disallowed_names, reason = "`way` is a released field")]
 
+mod faults;
+mod load;
+mod prefixed;
+
+pub use load::LoadChange;
+
 use super::{Client, Errors, Fails, Image, NodeSpec, Submit, TimedCondition};
 use serde::{Deserialize, Serialize};
 use switchyard_base::clock::{Duration, Time};
@@ -65,8 +71,8 @@ pub struct Step {
 /// of nodes means its workers, and the name of a region its workers and, for crashes, pauses and
 /// faults of the network, its control nodes.
 #[derive(Clone, Debug, PartialEq, Serialize, Deserialize)]
-#[cfg_attr(feature = "schema", derive(schemars::JsonSchema))]
-#[serde(rename_all = "snake_case", deny_unknown_fields)]
+#[cfg_attr(feature = "schema", derive(schemars::JsonSchema), schemars(rename = "Input"))]
+#[serde(rename_all = "snake_case", deny_unknown_fields, remote = "Self")]
 pub enum Input {
     /// Crashes the named worker or control node, which loses everything but its disk. Here and in
     /// other steps, a label such as `zone=a` selects every worker that has it, a group's or a
@@ -251,13 +257,33 @@ pub enum Input {
     /// Corrupts the results on the named worker's disk; needs `disks.results`. The worker reads
     /// them when it restarts.
     CorruptResults(String),
+    /// Empties the caches of a class, or else those on a worker, a group, a region or the workers
+    /// with a label.
+    Flush(String),
+    /// Scales the arrival rate of sources, and leaves the sizes of their tasks alone. Cycles and
+    /// the rows of a table keep their times, and bursts their mean lengths.
+    SetLoad(LoadChange),
+    /// Postpones the arrival of a message; written `stall: {node: message/12, for: 1s}`.
+    #[serde(skip)]
+    DelayMessage {
+        /// The number of the event that sent the message.
+        message: u64,
+        /// The additional delay.
+        by: Duration,
+    },
+    /// Mends both directions of the link between the named sites; written `cancel: cut/n1<->n2`.
+    #[serde(skip)]
+    MendLink(String, String),
+    /// Cancels the pending faults and repairs that are random or listed earlier in the script;
+    /// written `cancel: script/faults`.
+    #[serde(skip)]
+    CancelFaults,
 }
 
 impl Input {
     /// Returns the input's key in a script if it concerns clients, detectors, healing or spares.
     pub fn resilience_key(&self) -> Option<&'static str> {
         Some(match self {
-            _ if self.intervention().is_some() => return None,
             Self::SetClient(_) => "set_client",
             Self::SetRetry(_) => "set_retry",
             Self::SetGuard(_) => "set_guard",

@@ -1,9 +1,9 @@
 //! The scenario format: everything that determines a run.
 //!
 //! Scenarios are YAML, which includes JSON. These types define the format; `read.rs` parses it and
-//! `check.rs` validates it. The types are released and cannot gain fields, so new keys go into
-//! [`RunConfig`]. Quantities are in the scenario's units (seconds, CPU cores), which the simulation
-//! converts to integers. Code that simulates or describes a run reads its [`model::Model`].
+//! `check.rs` validates it. Quantities are in the scenario's units (seconds, CPU cores), which the
+//! simulation converts to integers. Code that simulates or describes a run reads its
+//! [`model::Model`].
 //!
 //! The doc comments of these types become the JSON Schema's descriptions and the manual's field
 //! reference. Each must give the unit of a plain number and contain no Rust links. If the schema
@@ -17,20 +17,17 @@ mod bounds;
 mod calls;
 mod check;
 mod compare;
-mod autoscaler_slot;
-mod config;
+mod run_config;
 mod bursts;
-#[doc(hidden)]
 pub mod constraints;
 mod disks;
-mod action;
 mod elastic;
 mod faults;
 mod metric;
 pub mod model;
 mod repair;
 mod input;
-mod intervention;
+mod source;
 mod multiprogramming;
 mod names;
 mod notes;
@@ -48,25 +45,18 @@ mod steps;
 mod tiers;
 mod write;
 
-#[doc(hidden)]
-pub use action::{Action, ActionReader};
 pub use batch::{
     Batch, BatchJob, BatchQueue, BatchStage, Blocks, Checkpoints, GangAdmission, Speculation,
     Stragglers,
 };
-#[doc(hidden)]
 pub use bursts::Bursts;
-pub use calls::Call;
-#[doc(hidden)]
-pub use calls::{CallGraph, CallStage, ResolvedCall};
-#[doc(hidden)]
+pub use calls::{Call, CallGraph, CallStage, Calls, ResolvedCall};
 pub use check::ResilienceContext;
 pub use check::{
     DATA_NODES_MAX, LISTED_TASKS_MAX, Problem, SCENARIO_CONTAINERS_MAX, SCENARIO_NODES_MAX,
     SCENARIO_SERVICES_MAX, SCENARIO_STEPS_MAX, WORKLOAD_SOURCES_MAX,
 };
 pub use compare::Compare;
-pub use config::{AddedScenarioKeys, IoBurst, RunConfig, SourceAdditions, TaskAdditions};
 pub use disks::Disks;
 pub use elastic::{
     Autoscale, Data, HorizontalScaling, NodeScaling, PacePolicy, PaceSelect, Pool, Predictive,
@@ -75,24 +65,21 @@ pub use elastic::{
 pub use faults::{FaultRates, Faults};
 pub use input::{
     ALL_PEERS, All, CLIENT_PREFIX, ControlReadMode, DirectedLink, FOLLOWER, GATEWAY, Impair, Input,
-    LEADER, MembershipMethod, OTHER_CONTROL_NODES, Rollout, SINGLE_CONTROL_NODE, Slow, Step,
+    LEADER, LoadChange, MembershipMethod, OTHER_CONTROL_NODES, Rollout, SINGLE_CONTROL_NODE, Slow,
+    Step,
 };
-pub use intervention::{Intervention, check_load_change};
 pub use metric::{BATCH_METRICS, DISK_METRICS, ELASTIC_METRICS, RESILIENCE_METRICS, RUN_METRICS};
 pub use multiprogramming::{AdmissionOrder, Multiprogramming};
 pub use notes::Note;
 pub use policies::Policies;
 pub use read::{ScenarioError, TEXT_LIMIT, from_text};
-#[doc(hidden)]
 pub use read::{override_pairs, read_checked};
-#[doc(hidden)]
 pub use repair::{repair_yaml, strip_fence};
 pub use resilience::{AlarmMetric, AlarmRule, Client, Errors, Redundancy, TimedCondition};
+pub use run_config::RunConfig;
 #[cfg(feature = "schema")]
 pub use schema::schema;
-#[doc(hidden)]
 pub use selector::{NodeGroup, NodeIndex, Selector};
-#[doc(hidden)]
 pub use service::is_default;
 pub use service::{
     Affinity, Amounts, Budget, Condition, EvictionDelay, Expression, Fails, Failure, HOSTNAME,
@@ -102,12 +89,10 @@ pub use service::{
     Unhealthy, Unsatisfied, UpdateStrategy,
 };
 pub use shared::Shared;
+pub use source::{DeclaredAttributes, Io, IoBurst, Source, Submit, TaskSpec};
 pub use switchyard_base::dist::{Arrivals, Distribution, Keys, RateRow, RateTable, ServiceTime};
 pub use switchyard_trace::trace::ChecksumPolicy;
-pub use tiers::{CacheSpec, OnCrash};
-#[doc(hidden)]
-pub use tiers::{TierSetup, Tiers};
-#[doc(hidden)]
+pub use tiers::{CacheSpec, OnCrash, TierKeys, TierSetup, Tiers};
 pub use write::{to_inline_yaml, to_yaml};
 
 use serde::{Deserialize, Serialize};
@@ -116,107 +101,12 @@ use switchyard_base::clock::{Duration, Time};
 use switchyard_base::graph::Graph;
 use switchyard_base::program;
 use switchyard_consensus::ControlPolicy;
-use switchyard_policies::retry::RetryPolicy;
-
-// Aliases that keep the names from earlier releases available.
 
 /// The format version that this program writes.
 pub const VERSION: u32 = 1;
 
 /// The class of a source that names none.
 const DEFAULT_CLASS: &str = "tasks";
-
-/// Adds the task attributes to a struct. `$default` starts the sentence that documents each
-/// default. `#[serde(flatten)]` is not used, because it would lose the position of an error.
-macro_rules! with_task_attributes {
-    ($default:literal, $(#[$meta:meta])* pub struct $name:ident { $($body:tt)* }) => {
-        $(#[$meta])*
-        #[derive(Clone, Debug, Default, PartialEq, Serialize, Deserialize)]
-        #[cfg_attr(feature = "schema", derive(schemars::JsonSchema))]
-        #[serde(deny_unknown_fields)]
-        pub struct $name {
-            $($body)*
-            /// Priority of a task: a smaller number runs first.
-            #[doc = concat!($default, "0.")]
-            #[serde(default, skip_serializing_if = "Option::is_none")]
-            pub priority: Option<i32>,
-            /// CPU cores that a task holds while it runs.
-            #[doc = concat!($default, "1.")]
-            #[serde(default, skip_serializing_if = "Option::is_none")]
-            pub cpu: Option<f64>,
-            /// Memory that a task holds while it runs, in the unit of the nodes' `memory`.
-            #[doc = concat!($default, "0.")]
-            #[serde(default, skip_serializing_if = "Option::is_none")]
-            pub memory: Option<f64>,
-            /// Disk space that a task holds while it runs, in the unit of the nodes' `disk`.
-            #[doc = concat!($default, "0.")]
-            #[serde(default, skip_serializing_if = "Option::is_none")]
-            pub disk: Option<f64>,
-            /// Relative deadline: the time from a task's arrival by which it should be done.
-            #[doc = concat!($default, "no deadline.")]
-            #[serde(default, skip_serializing_if = "Option::is_none")]
-            pub deadline: Option<Duration>,
-            /// The user's estimate of a task's work, read by the predictors `estimate` and
-            /// `least_squares`.
-            #[doc = concat!($default, "no estimate.")]
-            #[serde(default, skip_serializing_if = "Option::is_none")]
-            pub estimate: Option<Duration>,
-            /// Weight of a task under proportional-share and weighted policies, such as its number
-            /// of lottery tickets.
-            #[doc = concat!($default, "1.")]
-            #[serde(default, skip_serializing_if = "Option::is_none")]
-            pub weight: Option<u32>,
-            /// Period of a task, by which rate-monotonic scheduling ranks it; it does not make the
-            /// task repeat.
-            #[doc = concat!($default, "the interval of `deterministic` arrivals, or no period.")]
-            #[serde(default, skip_serializing_if = "Option::is_none")]
-            pub period: Option<Duration>,
-            /// I/O bursts, during which a task releases its CPU.
-            #[doc = concat!($default, "no I/O.")]
-            #[serde(default, skip_serializing_if = "Option::is_none")]
-            pub io: Option<Io>,
-            /// Tenant that owns a task, for the fair-share policies. Only tenants that `workload`
-            /// names exist.
-            #[doc = concat!($default, "one unnamed tenant.")]
-            #[serde(default, skip_serializing_if = "Option::is_none")]
-            pub tenant: Option<String>,
-            /// Region of the client that sends a task.
-            #[doc = concat!($default, "the unnamed region.")]
-            #[serde(default, skip_serializing_if = "Option::is_none")]
-            pub region: Option<String>,
-            /// Routing key, such as a session or user ID: hashing balancers send equal keys to the
-            /// same node.
-            #[doc = concat!($default, "a unique key per task.")]
-            #[serde(default, skip_serializing_if = "Option::is_none")]
-            pub key: Option<String>,
-        }
-
-        impl $name {
-            /// Returns the task attributes that this value sets.
-            pub fn declared_attributes(&self) -> DeclaredAttributes<'_> {
-                DeclaredAttributes {
-                    priority: self.priority,
-                    cpu: self.cpu,
-                    memory: self.memory,
-                    disk: self.disk,
-                    deadline: self.deadline,
-                    estimate: self.estimate,
-                    weight: self.weight,
-                    period: self.period,
-                    io: self.io,
-                    tenant: self.tenant.as_deref(),
-                    region: self.region.as_deref(),
-                    key: self.key.as_deref(),
-                }
-            }
-
-            /// The older name of [`Self::declared_attributes`].
-            pub fn traits(&self) -> DeclaredAttributes<'_> {
-                self.declared_attributes()
-            }
-        }
-    };
-}
 
 /// Scenario: the nodes, workload, policies and faults of one simulation. The same scenario and seed
 /// always give the same run.
@@ -320,6 +210,23 @@ pub struct Scenario {
     /// Default: none.
     #[serde(default, skip_serializing_if = "Vec::is_empty")]
     pub notes: Vec<String>,
+    /// Time lost on each context switch, under a queue discipline that does not set its own.
+    /// Default 0.
+    #[serde(default, skip_serializing_if = "is_default")]
+    pub context_switch: Duration,
+    /// Warm-up time: rates, ratios, means, percentiles and outages cover only the time after it.
+    /// Counts, the makespan and costs cover the whole run. Default 0.
+    #[serde(default, skip_serializing_if = "is_default")]
+    pub warm_up: Duration,
+    /// Limit on the tasks in memory, for a run without `control`, `batch`, shared queues or clients
+    /// that wait for answers. Default: none.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    #[serde(deserialize_with = "program::read_unless_small")]
+    pub multiprogramming: Option<Multiprogramming>,
+    /// Whether a stopping container counts against the `surge` of a rolling update until it has
+    /// ended, as under Docker's `stop-first`. Default false, as in Kubernetes.
+    #[serde(default, skip_serializing_if = "is_default")]
+    pub replace_after_stop: bool,
 }
 
 impl Scenario {
@@ -392,147 +299,6 @@ pub struct NodeSpec {
     pub extended: BTreeMap<String, u64>,
 }
 
-with_task_attributes! {
-"Default: ",
-/// Task source: a list of `tasks`, or tasks generated from `arrivals` (or `think`) and `service`.
-pub struct Source {
-    /// Class name of the source's tasks, by which metrics and colours are grouped. A further source
-    /// of a class takes the keys of the tier from the first, unless it sets its own. Outside the
-    /// default class, it also takes `nodes`, `calls`, `key` or `keys`, `timeout` and `retry`.
-    #[serde(default = "default_class")]
-    pub class: String,
-    /// Explicit list of tasks, instead of `arrivals`. Default: none.
-    #[serde(default, skip_serializing_if = "Vec::is_empty")]
-    pub tasks: Vec<TaskSpec>,
-    /// Arrival process of generated tasks; needs `service`. Default: none.
-    #[serde(default, skip_serializing_if = "Option::is_none")]
-    pub arrivals: Option<Arrivals>,
-    /// Service time distribution: the work of a generated task, as time on a worker of speed 1.
-    /// Required unless the source lists its `tasks`. Default: none.
-    #[serde(default, skip_serializing_if = "Option::is_none")]
-    pub service: Option<Distribution>,
-    /// Key distribution from which generated tasks draw their routing keys, instead of one `key`.
-    /// Default: a unique key per task.
-    #[serde(default, skip_serializing_if = "Option::is_none")]
-    pub keys: Option<Keys>,
-    /// Maximum number of generated tasks. Default: no limit.
-    #[serde(default, skip_serializing_if = "Option::is_none")]
-    pub limit: Option<u64>,
-    /// Time at which the source starts generating tasks. Default 0 s.
-    #[serde(default, skip_serializing_if = "is_default")]
-    pub start: Time,
-    /// Time at which the source stops generating tasks. Default: the end of the run.
-    #[serde(default, skip_serializing_if = "Option::is_none")]
-    pub end: Option<Time>,
-    /// Number of clients that share the source's requests, each with its own guards. Default 1.
-    #[serde(default, skip_serializing_if = "Option::is_none")]
-    pub clients: Option<u32>,
-    /// Think time of a closed loop, instead of `arrivals`: each client waits this long, sends a
-    /// request and waits for its outcome. Default: an open loop.
-    #[serde(default, skip_serializing_if = "Option::is_none")]
-    pub think: Option<Distribution>,
-    /// Downstream class that each task calls when its own work is done. A class that is only called
-    /// needs no `arrivals`. Default: none.
-    #[serde(default, skip_serializing_if = "Option::is_none")]
-    pub calls: Option<String>,
-    /// Workers that may run the source's tasks, each by its name, its group, its node pool, its
-    /// region or a label. Default: all workers.
-    #[serde(default, skip_serializing_if = "Vec::is_empty")]
-    pub nodes: Vec<String>,
-    /// Timeout of one attempt, for this source. For a message, it starts when a consumer takes the
-    /// message. Default: `policies.client.timeout`, or none for a message.
-    #[serde(default, skip_serializing_if = "Option::is_none")]
-    pub timeout: Option<Duration>,
-    /// Retry policy for this source. Default: `policies.retry`, or none for a message.
-    #[serde(default, skip_serializing_if = "Option::is_none")]
-    pub retry: Option<RetryPolicy>,
-    /// Share of poison requests, from 0 to 1: each crashes every worker that runs it. Default 0.
-    #[serde(default, skip_serializing_if = "is_zero")]
-    pub poison: f64,
-}
-}
-
-/// Attributes of a task besides its arrival and work; `None` where one is not set.
-#[derive(Clone, Copy, Debug, Default, PartialEq)]
-#[allow(missing_docs)]
-pub struct DeclaredAttributes<'a> {
-    pub priority: Option<i32>,
-    pub cpu: Option<f64>,
-    pub memory: Option<f64>,
-    pub disk: Option<f64>,
-    pub deadline: Option<Duration>,
-    pub estimate: Option<Duration>,
-    pub weight: Option<u32>,
-    pub period: Option<Duration>,
-    pub io: Option<Io>,
-    pub tenant: Option<&'a str>,
-    pub region: Option<&'a str>,
-    pub key: Option<&'a str>,
-}
-
-impl DeclaredAttributes<'_> {
-    /// Returns these attributes, taking the unset ones from `defaults`.
-    #[must_use]
-    pub fn or(self, defaults: Self) -> Self {
-        Self {
-            priority: self.priority.or(defaults.priority),
-            cpu: self.cpu.or(defaults.cpu),
-            memory: self.memory.or(defaults.memory),
-            disk: self.disk.or(defaults.disk),
-            deadline: self.deadline.or(defaults.deadline),
-            estimate: self.estimate.or(defaults.estimate),
-            weight: self.weight.or(defaults.weight),
-            period: self.period.or(defaults.period),
-            io: self.io.or(defaults.io),
-            tenant: self.tenant.or(defaults.tenant),
-            region: self.region.or(defaults.region),
-            key: self.key.or(defaults.key),
-        }
-    }
-}
-
-/// I/O pattern: after each CPU burst of `every`, the task releases its CPU for `length`. No I/O
-/// follows the last burst.
-#[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
-#[cfg_attr(feature = "schema", derive(schemars::JsonSchema))]
-#[serde(deny_unknown_fields)]
-pub struct Io {
-    /// CPU burst: the work between two I/O operations.
-    pub every: Duration,
-    /// Duration of one I/O operation.
-    pub length: Duration,
-}
-
-with_task_attributes! {
-"Default: that of its source, or else ",
-/// Task that is listed explicitly.
-pub struct TaskSpec {
-    /// Task name. Default: `T1`, `T2` and so on, in order of arrival.
-    #[serde(default, skip_serializing_if = "Option::is_none")]
-    pub name: Option<String>,
-    /// Class name; tasks of one source that arrive together keep their order across classes.
-    /// Default: that of its source.
-    #[serde(default, skip_serializing_if = "Option::is_none")]
-    pub class: Option<String>,
-    /// Arrival time.
-    #[serde(default)]
-    pub arrival: Time,
-    /// Service time (burst time) on a worker of speed 1.
-    pub work: Duration,
-    /// Dependencies: the names of the tasks that must finish before this one starts. Default: none.
-    #[serde(default, skip_serializing_if = "Vec::is_empty")]
-    pub after: Vec<String>,
-    /// Output size, in the data unit of `network.bandwidth`: a dependent task on another node
-    /// fetches it before it starts. Default 0.
-    #[serde(default, skip_serializing_if = "is_zero")]
-    pub output: f64,
-    /// Amount that the task fetches from each named task of `after`, instead of that task's whole
-    /// `output`. Default: none.
-    #[serde(default, skip_serializing_if = "BTreeMap::is_empty")]
-    pub inputs: BTreeMap<String, f64>,
-}
-}
-
 /// Binding: the moment at which a task is assigned to a node.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Hash, Serialize, Deserialize)]
 #[cfg_attr(feature = "schema", derive(schemars::JsonSchema))]
@@ -550,7 +316,6 @@ pub enum Binding {
 impl Binding {
     /// Returns whether the queue discipline with key `queue` chooses the nodes under this binding,
     /// instead of the balancer and the placement policy.
-    #[doc(hidden)]
     pub fn queue_chooses_nodes(self, queue: &str) -> bool {
         self == Self::Late && ["easy", "conservative"].contains(&queue)
     }
@@ -626,20 +391,6 @@ impl Network {
     }
 }
 
-with_task_attributes! {
-"Default: that of the class's source, or else ",
-/// Tasks that a script step submits.
-pub struct Submit {
-    /// Class of the tasks, which the scenario must already have.
-    pub class: String,
-    /// Number of tasks.
-    #[serde(default = "one_u32")]
-    pub count: u32,
-    /// Service time of each task on a worker of speed 1.
-    pub work: Duration,
-}
-}
-
 /// Inclusive bounds on a metric. A single number means exactly that value; `true` or `false` is the
 /// expected value of a condition. In a file, a number may have a unit, and `5..9` is a range.
 #[derive(Clone, Copy, Debug, PartialEq, Serialize)]
@@ -700,13 +451,6 @@ impl Scenario {
     }
 }
 
-impl Source {
-    /// Creates a source with an explicit list of `tasks`.
-    pub fn from_tasks(class: String, tasks: Vec<TaskSpec>) -> Self {
-        Self { class, tasks, ..Self::default() }
-    }
-}
-
 fn one() -> f64 {
     1.0
 }
@@ -729,8 +473,4 @@ fn is_zero(n: &f64) -> bool {
 
 fn is_one<T: From<u8> + PartialEq>(n: &T) -> bool {
     *n == T::from(1)
-}
-
-fn default_class() -> String {
-    DEFAULT_CLASS.to_owned()
 }

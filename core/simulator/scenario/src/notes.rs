@@ -21,9 +21,7 @@ mod tiers;
 mod timeouts;
 
 use super::steps::StepPath;
-use super::{
-    AddedScenarioKeys, CallGraph, Input, NodeIndex, Policies, RunConfig, Scenario, Step, Tiers,
-};
+use super::{CallGraph, Input, NodeIndex, Policies, Scenario, Step, Tiers};
 use serde::Serialize;
 use std::cell::OnceCell;
 use std::fmt;
@@ -107,52 +105,31 @@ impl Scenario {
     /// assert_eq!(scenario.notes()[0].path, "nodes.0.taints");
     /// ```
     pub fn notes(&self) -> Vec<Note> {
-        Context::new(self, &AddedScenarioKeys::default(), &self.policies, self.steps()).notes()
-    }
-}
-
-impl RunConfig {
-    /// Returns notes like [`Scenario::notes`], but also covers `additions`, the settings that
-    /// `Scenario` has no fields for.
-    pub fn notes(&self) -> Vec<Note> {
-        Context::new(
-            &self.scenario,
-            &self.additions,
-            &self.scenario.policies,
-            self.scenario.steps(),
-        )
-        .notes()
+        Context::new(self, &self.policies, self.steps()).notes()
     }
 
     /// Returns the parameters of the queue discipline that are set but never read.
     #[doc(hidden)]
     pub fn unread_queue_params(&self) -> Vec<&'static str> {
-        let cx = Context::new(
-            &self.scenario,
-            &self.additions,
-            &self.scenario.policies,
-            std::iter::empty(),
-        );
-        let queue = policies::PolicyUse::new("policies.queue", &self.scenario.policies.queue);
+        let cx = Context::new(self, &self.policies, std::iter::empty());
+        let queue = policies::PolicyUse::new("policies.queue", &self.policies.queue);
         policies::unread_params(&cx, &queue).map(|(param, _)| param).collect()
     }
 
-    /// Returns notes like [`RunConfig::notes`] for time `now` of a run that received `inputs`.
+    /// Returns notes like [`Scenario::notes`] for time `now` of a run that received `inputs`.
     /// Policies set by steps count only if they are active at that time.
     pub fn notes_at(&self, now: Time, inputs: &[Step]) -> Vec<Note> {
-        let scenario = &self.scenario;
         let mut past: Vec<_> =
-            scenario.script.iter().chain(inputs).filter(|step| step.at <= now).collect();
+            self.script.iter().chain(inputs).filter(|step| step.at <= now).collect();
         Step::sort_by_time(&mut past);
 
-        let mut policies = scenario.policies.clone();
+        let mut policies = self.policies.clone();
         for step in past {
             policies.apply_input(&step.input);
         }
 
-        let others = scenario.script_steps(inputs).filter(|(_, input)| !input.sets_policy());
-        Context::new(scenario, &self.additions, &policies, others.chain(scenario.alarm_steps()))
-            .notes()
+        let others = self.script_steps(inputs).filter(|(_, input)| !input.sets_policy());
+        Context::new(self, &policies, others.chain(self.alarm_steps())).notes()
     }
 }
 
@@ -168,7 +145,6 @@ const OVERRIDDEN_REASON: Phrase =
 /// during the run.
 struct Context<'a> {
     scenario: &'a Scenario,
-    additions: &'a AddedScenarioKeys,
     policies: &'a Policies,
     /// The calls and the tiers. Both are empty if either is invalid.
     graph: CallGraph,
@@ -195,13 +171,12 @@ struct Context<'a> {
 impl<'a> Context<'a> {
     fn new(
         scenario: &'a Scenario,
-        additions: &'a AddedScenarioKeys,
         policies: &'a Policies,
         steps: impl Iterator<Item = (StepPath, &'a Input)>,
     ) -> Self {
         let steps: Vec<_> = steps.collect();
-        let graph = CallGraph::new(scenario, additions).ok();
-        let (graph, tiers) = graph.zip(Tiers::new(scenario, additions).ok()).unwrap_or_default();
+        let graph = CallGraph::new(scenario).ok();
+        let (graph, tiers) = graph.zip(Tiers::new(scenario).ok()).unwrap_or_default();
 
         let has_step =
             |predicate: fn(&Input) -> bool| steps.iter().any(|(_, input)| predicate(input));
@@ -212,20 +187,20 @@ impl<'a> Context<'a> {
             || policies.has_clients()
             || has_step(Input::needs_clients);
         let does_io = |source: &crate::Source| {
-            source.io.is_some() || source.tasks.iter().any(|task| task.io.is_some())
+            source.io.is_some()
+                || source.has_io_bursts()
+                || source.tasks.iter().any(|task| task.io.is_some())
         };
         let has_io = scenario.workload.iter().any(does_io)
-            || additions.workload.iter().any(|source| !source.tasks.is_empty())
             || has_step(|input| matches!(input, Input::Submit(task) if task.io.is_some()));
 
-        let policy_uses = policies::policy_uses(scenario, additions, policies, &steps);
+        let policy_uses = policies::policy_uses(scenario, policies, &steps);
         let has_policy = |family, predicate: &dyn Fn(&str) -> bool| {
             policy_uses.iter().any(|policy| policy.family == family && predicate(policy.key))
         };
 
         Self {
             scenario,
-            additions,
             policies,
             graph,
             tiers,

@@ -54,31 +54,23 @@ macro_rules! policies {
             #[serde(skip_serializing_if = "Option::is_none")]
             detect: Option<DetectSpec>,
             $($(#[doc = $later_doc])+ #[serde(skip_serializing_if = $later_skip, deserialize_with = "program::read_unless_small")] $later: $later_kind,)+
-            /// Script that recommends the replicas of each service in `autoscale.services`.
-            /// Default: the rule of its metric.
-            #[serde(skip_serializing_if = "Option::is_none", deserialize_with = "program::read_unless_small")]
-            autoscaler: Option<Policy<AutoscalerFamily>>,
-        }
+            }
 
         impl From<Written> for Policies {
-            fn from(Written { $($field,)+ detect, $($later,)+ autoscaler }: Written) -> Self {
+            fn from(Written { $($field,)+ detect, $($later,)+ }: Written) -> Self {
                 let (detect, detector) = match detect {
                     Some(DetectSpec::Timeout(detect)) => (Some(detect), None),
                     Some(DetectSpec::Policy(policy)) => (None, Some(policy)),
                     None => (None, None),
                 };
-                let mut policies = Self { $($field,)+ detect, detector, $($later,)+ };
-                policies.replace_autoscaler(autoscaler.and_then(|policy| policy.script().cloned()));
-                policies
+                Self { $($field,)+ detect, detector, $($later,)+ }
             }
         }
 
         impl From<Policies> for Written {
-            fn from(mut policies: Policies) -> Self {
-                let autoscaler = policies.replace_autoscaler(None).and_then(Policy::scripted);
-                let Policies { $($field,)+ detect, detector, $($later,)+ } = policies;
+            fn from(Policies { $($field,)+ detect, detector, $($later,)+ }: Policies) -> Self {
                 let detect = detector.map(DetectSpec::Policy).or(detect.map(DetectSpec::Timeout));
-                Self { $($field,)+ detect, $($later,)+ autoscaler }
+                Self { $($field,)+ detect, $($later,)+ }
             }
         }
     };
@@ -113,6 +105,9 @@ policies! {
     heal: Stack<Heal>, unless "Stack::is_empty";
     /// Standby mode of the spares in `redundancy`. Default: hot spares that take over at once.
     standby: Option<StandbyPolicy>, unless "Option::is_none";
+    /// Script that recommends the replicas of each service in `autoscale.services`.
+    /// Default: the rule of its metric.
+    autoscaler: Option<Policy<AutoscalerFamily>>, unless "Option::is_none";
 }
 
 impl Policies {
@@ -122,7 +117,7 @@ impl Policies {
             Input::SetQueue(policy) => self.queue = policy,
             Input::SetBalance(policy) => self.balance = policy,
             Input::SetPlace(policy) => self.place = policy,
-            Input::SetPredict(policy) => self.set_predictor(policy),
+            Input::SetPredict(policy) => self.predict = policy,
             Input::SetDetect(policy) => {
                 self.detect = None;
                 self.detector = Some(policy);
@@ -154,8 +149,6 @@ impl Policies {
     /// Returns the inputs that set these policies. No input sets `binding`, `queue_limit`, the
     /// field `detect` or the autoscaler script, so they are left out.
     pub fn inputs(&self) -> impl Iterator<Item = Input> + use<> {
-        let mut policies = self.clone();
-        policies.replace_autoscaler(None);
         let Self {
             queue,
             balance,
@@ -169,7 +162,7 @@ impl Policies {
             heal,
             standby,
             ..
-        } = policies;
+        } = self.clone();
 
         let required = [
             Input::SetQueue(queue),
@@ -205,6 +198,7 @@ impl Default for Policies {
             admit: Stack::default(),
             heal: Stack::default(),
             standby: None,
+            autoscaler: None,
         }
     }
 }

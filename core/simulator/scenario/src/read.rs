@@ -7,10 +7,8 @@
 
 mod entries;
 
-use super::config::added_keys::ADDED_KEYS;
-use super::config::empty_lists::EmptyLists;
 use super::repair::{escape_json, repair_yaml};
-use super::{AddedScenarioKeys, Problem, RunConfig, Scenario, Source, VERSION};
+use super::{Problem, Scenario, VERSION};
 use entries::find_entry;
 use serde::Deserialize;
 use std::borrow::Cow;
@@ -75,8 +73,7 @@ impl From<ReadError> for ScenarioError {
 }
 
 impl Scenario {
-    /// Reads and checks a scenario in YAML or JSON. It refuses the keys that only [`RunConfig`]
-    /// has.
+    /// Reads and checks a scenario in YAML or JSON.
     ///
     /// ```
     /// # mod switchyard { pub use switchyard_scenario as scenario; }
@@ -97,8 +94,7 @@ impl Scenario {
     /// # Errors
     /// Returns an error if the text is not valid YAML or does not match the scenario's types.
     pub fn parse_unchecked(text: &str) -> Result<Self, ScenarioError> {
-        read_tree(&mut parse_tree(&repair_yaml(text))?, AcceptedKeys::ScenarioOnly)
-            .map(|config| config.scenario)
+        read_tree(&parse_tree(&repair_yaml(text))?)
     }
 
     /// Parses a scenario like [`Scenario::parse`], applying `overrides`: pairs of a path such as
@@ -108,8 +104,7 @@ impl Scenario {
     /// Returns an error if the text or an override is invalid. An error in an override has a path
     /// but no line.
     pub fn parse_with(text: &str, overrides: &[(&str, &str)]) -> Result<Self, ScenarioError> {
-        read_and_check(parse_tree(&repair_yaml(text))?, overrides, AcceptedKeys::ScenarioOnly)
-            .map(|config| config.scenario)
+        read_and_check(parse_tree(&repair_yaml(text))?, overrides)
     }
 
     /// Parses a scenario like [`Scenario::parse_with`], but accepts a text longer than
@@ -118,8 +113,7 @@ impl Scenario {
     /// # Errors
     /// Returns an error if the text or an override is invalid.
     pub fn parse_long(text: &str, overrides: &[(&str, &str)]) -> Result<Self, ScenarioError> {
-        read_and_check(yaml::parse_long(&repair_yaml(text))?, overrides, AcceptedKeys::ScenarioOnly)
-            .map(|config| config.scenario)
+        read_and_check(yaml::parse_long(&repair_yaml(text))?, overrides)
     }
 
     /// Returns a copy of this scenario with `overrides` applied, as in [`Scenario::parse_with`].
@@ -138,114 +132,56 @@ impl Scenario {
     /// Returns an error if an override or the resulting scenario is invalid. The error has a path
     /// but no line.
     pub fn into_overridden(self, overrides: &[(&str, &str)]) -> Result<Self, ScenarioError> {
-        apply_overrides(self.into(), overrides, AcceptedKeys::ScenarioOnly)
-            .map(|config| config.scenario)
+        apply_overrides(self, overrides)
     }
 }
 
-impl RunConfig {
-    /// Reads and checks a scenario file in YAML or JSON.
-    ///
-    /// # Errors
-    /// Returns an error for the first problem, with its line, column and path, and what was
-    /// expected.
-    pub fn parse(text: &str) -> Result<Self, ScenarioError> {
-        Self::parse_with(text, &[])
-    }
-
-    /// Parses a scenario file like [`RunConfig::parse`], applying `overrides`: pairs of a path and
-    /// a YAML value.
-    ///
-    /// # Errors
-    /// Returns an error if the text or an override is invalid. An error in an override has a path
-    /// but no line.
-    pub fn parse_with(text: &str, overrides: &[(&str, &str)]) -> Result<Self, ScenarioError> {
-        read_and_check(parse_tree(&repair_yaml(text))?, overrides, AcceptedKeys::All)
-    }
-
-    /// Parses a scenario file like [`RunConfig::parse_with`], but accepts a text longer than
-    /// [`TEXT_LIMIT`].
-    ///
-    /// # Errors
-    /// Returns an error if the text or an override is invalid.
-    pub fn parse_long(text: &str, overrides: &[(&str, &str)]) -> Result<Self, ScenarioError> {
-        read_and_check(yaml::parse_long(&repair_yaml(text))?, overrides, AcceptedKeys::All)
-    }
-
-    /// Returns whether `text` deserialises as a scenario file, without validating it.
-    #[doc(hidden)]
-    pub fn is_readable(text: &str) -> bool {
-        parse_tree(&repair_yaml(text))
-            .and_then(|mut root| read_tree(&mut root, AcceptedKeys::All))
-            .is_ok()
-    }
-
-    /// Returns this configuration with `overrides` applied, as in [`Scenario::into_overridden`].
-    ///
-    /// ```
-    /// # mod switchyard { pub use switchyard_scenario as scenario; }
-    /// use switchyard::scenario::RunConfig;
-    ///
-    /// let config = RunConfig::parse("{version: 1, nodes: [{count: 2}]}")?
-    ///     .into_overridden(&[("nodes.0.count", "5"), ("policies.queue", "sjf")])?;
-    /// assert_eq!(config.scenario.nodes[0].count, 5);
-    /// assert_eq!(config.scenario.policies.queue.key(), "sjf");
-    /// # Ok::<(), Box<dyn std::error::Error>>(())
-    /// ```
-    ///
-    /// # Errors
-    /// Returns an error if an override or the resulting configuration is invalid. The error has a
-    /// path but no line.
-    pub fn into_overridden(self, overrides: &[(&str, &str)]) -> Result<Self, ScenarioError> {
-        apply_overrides(self, overrides, AcceptedKeys::All)
+impl Scenario {
+    /// Gives one form to the settings that a text can spell in several ways, so that equivalent
+    /// texts give equal scenarios. Every reader of a stored scenario must call this.
+    pub fn normalise(&mut self) {
+        for index in 0..self.workload.len() {
+            let is_first_of_class = self.class_origin(index) == index;
+            let source = &mut self.workload[index];
+            // An empty list only serves to decline what the first source of the class has.
+            if is_first_of_class {
+                source.calls.take_if(|calls| calls.is_empty());
+                source.nodes.take_if(|nodes| nodes.is_empty());
+            }
+            if source.has_tier_clients() && !source.has_client_keys() {
+                source.clients = Some(1);
+            }
+        }
+        self.resolve_steps();
     }
 }
 
-/// Returns owned `overrides` in the form that [`RunConfig::into_overridden`] takes.
-#[doc(hidden)]
+/// Returns owned `overrides` in the form that [`Scenario::into_overridden`] takes.
 pub fn override_pairs(overrides: &[(String, String)]) -> Vec<(&str, &str)> {
     overrides.iter().map(|(path, value)| (path.as_str(), value.as_str())).collect()
 }
 
-/// The keys that the caller accepts: only those of `Scenario`, or all those of `RunConfig`.
-#[derive(Clone, Copy, PartialEq)]
-enum AcceptedKeys {
-    ScenarioOnly,
-    All,
-}
-
 fn apply_overrides(
-    mut config: RunConfig,
+    mut scenario: Scenario,
     overrides: &[(&str, &str)],
-    keys: AcceptedKeys,
-) -> Result<RunConfig, ScenarioError> {
-    let to_error = |Problem { path, message }| ScenarioError { line: 0, column: 0, path, message };
-    // The additions hold the keys that `Scenario` lacks. Each must still belong to its own task
-    // source.
-    config.additions.check_owners(&config.scenario).map_err(to_error)?;
-
+) -> Result<Scenario, ScenarioError> {
     // Set the task lists aside if possible, so that they skip the round trip through JSON.
-    let keeps_tasks = overrides.iter().all(|(path, _)| !path.starts_with("workload"));
-    let take = |source: &mut Source| std::mem::take(&mut source.tasks);
-    let set_aside = keeps_tasks.then(|| {
-        let tasks: Vec<_> = config.scenario.workload.iter_mut().map(take).collect();
-        (tasks, std::mem::take(&mut config.additions.workload))
-    });
+    let mut task_lists = Vec::new();
+    if overrides.iter().all(|(path, _)| !path.starts_with("workload")) {
+        task_lists.extend(scenario.workload.iter_mut().map(|it| std::mem::take(&mut it.tasks)));
+    }
 
     let _keeps_custom_policies = RoundTrip::begin();
-    let json = serde_json::to_string(&config).expect("scenarios have text keys");
+    let json = serde_json::to_string(&scenario).expect("scenarios have text keys");
     let json = escape_json(&json);
-    let changed = with_overrides(yaml::parse_trusted(&json), overrides, |root, _| {
-        let mut config = read_tree(root, keys)?;
-        if let Some((tasks, additions)) = set_aside {
-            for (source, tasks) in config.scenario.workload.iter_mut().zip(tasks) {
-                source.tasks = tasks;
-            }
-            config.additions.workload = additions;
-            config.join_sources();
+    let changed = with_overrides(yaml::parse_trusted(&json), overrides, |root, paths| {
+        let mut scenario = deserialize(root)?;
+        for (source, tasks) in scenario.workload.iter_mut().zip(task_lists) {
+            source.tasks = tasks;
         }
-        config.check().map_err(to_error)?;
-        Ok(config)
+        scenario.normalise();
+        scenario.check().map_err(|problem| locate_problem(problem, root, paths))?;
+        Ok(scenario)
     });
 
     // Positions refer to the generated JSON, which the user never sees.
@@ -256,12 +192,11 @@ fn apply_overrides(
 fn read_and_check<'a>(
     root: Node<'a>,
     overrides: &[(&str, &'a str)],
-    keys: AcceptedKeys,
-) -> Result<RunConfig, ScenarioError> {
+) -> Result<Scenario, ScenarioError> {
     with_overrides(root, overrides, |root, paths| {
-        let config = read_tree(root, keys)?;
-        config.check().map_err(|problem| locate_problem(problem, root, paths))?;
-        Ok(config)
+        let scenario = read_tree(root)?;
+        scenario.check().map_err(|problem| locate_problem(problem, root, paths))?;
+        Ok(scenario)
     })
 }
 
@@ -278,13 +213,13 @@ struct AppliedPath {
 fn with_overrides<'a, T>(
     mut root: Node<'a>,
     overrides: &[(&str, &'a str)],
-    read: impl FnOnce(&mut Node<'a>, &[AppliedPath]) -> Result<T, ScenarioError>,
+    read: impl FnOnce(&Node<'a>, &[AppliedPath]) -> Result<T, ScenarioError>,
 ) -> Result<T, ScenarioError> {
     let mut paths = Vec::new();
     for (path, value) in overrides {
         paths.push(set_at_path(&mut root, path, value)?);
     }
-    read(&mut root, &paths).map_err(|error| restore_names(error, &paths))
+    read(&root, &paths).map_err(|error| restore_names(error, &paths))
 }
 
 fn restore_names(mut error: ScenarioError, paths: &[AppliedPath]) -> ScenarioError {
@@ -307,47 +242,15 @@ fn locate_problem(
     ScenarioError { line, column, path, message }
 }
 
-/// Deserialises a YAML tree.
-fn read_tree(root: &mut Node, keys: AcceptedKeys) -> Result<RunConfig, ScenarioError> {
-    migrate(root)?;
-
-    // Take out the keys that only `RunConfig` has.
-    let empty_lists = EmptyLists::find(root);
-    let added = ADDED_KEYS.split(root);
-    let scenario = Scenario::deserialize(NodeDeserializer(root)).map_err(|error| {
-        let added_keys = ADDED_KEYS.keys_at(&error.path());
-        explain_missing_nodes(error).with_extra_valid_fields(&added_keys)
-    })?;
-
-    let mut additions = AddedScenarioKeys::default();
-    if let Some(added) = added {
-        if keys == AcceptedKeys::ScenarioOnly {
-            let Pair { key, key_mark, .. } =
-                ADDED_KEYS.first_added_key(&added).expect("a split takes at least one key");
-            return Err(needs_run_config(key, *key_mark));
-        }
-        additions = AddedScenarioKeys::deserialize(NodeDeserializer(&added))?;
-        additions.trim();
-        // Restore the full tree, so that validation errors can be mapped to their lines.
-        ADDED_KEYS.merge(root, added);
-    }
-
-    additions.keep_empty_lists(&empty_lists, &scenario);
-    if keys == AcceptedKeys::ScenarioOnly
-        && let Some(index) = additions.workload.iter().position(|added| added.empty_lists.nodes)
-    {
-        let position = root.position_at(&format!("workload.{index}.nodes"));
-        return Err(needs_run_config("nodes", position));
-    }
-    Ok(RunConfig::new(scenario, additions))
+fn read_tree(root: &Node) -> Result<Scenario, ScenarioError> {
+    let mut scenario = deserialize(root)?;
+    scenario.normalise();
+    Ok(scenario)
 }
 
-fn needs_run_config(key: &str, position: SourcePosition) -> ScenarioError {
-    let message = message!(
-        "{key} is not supported here in this form: read the scenario as a RunConfig",
-        "这里不支持这种写法的 {key}：请把场景作为 RunConfig 读取"
-    );
-    ReadError::at(position, message).into()
+fn deserialize(root: &Node) -> Result<Scenario, ReadError> {
+    migrate(root)?;
+    Scenario::deserialize(NodeDeserializer(root)).map_err(explain_missing_nodes)
 }
 
 /// Rewords the error for a missing top-level `nodes`, which is easily mistaken for the key of the

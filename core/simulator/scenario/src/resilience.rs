@@ -153,14 +153,23 @@ impl Source {
     /// Returns whether this workload source has any setting that requires simulated clients, such
     /// as a think time or poison requests (which crash their worker).
     pub fn has_clients(&self) -> bool {
-        let is_set = [
-            self.clients.is_some(),
-            self.think.is_some(),
-            self.calls.is_some(),
-            self.timeout.is_some(),
-            self.retry.is_some(),
-        ];
-        is_set.contains(&true) || !self.nodes.is_empty() || self.poison > 0.0
+        self.has_client_keys() || self.has_tier_clients()
+    }
+
+    /// Returns whether the source sets a key that describes its clients or their requests.
+    pub(crate) fn has_client_keys(&self) -> bool {
+        self.clients.is_some()
+            || self.think.is_some()
+            || self.timeout.is_some()
+            || self.retry.is_some()
+            || self.poison > 0.0
+            || !self.listed_calls().is_empty()
+            || !self.listed_nodes().is_empty()
+    }
+
+    /// Returns whether the source has clients because of the way in which it is served.
+    pub(crate) fn has_tier_clients(&self) -> bool {
+        self.patience.is_some() || self.has_tier_keys()
     }
 }
 
@@ -180,12 +189,6 @@ impl Scenario {
         self.policies.detector.is_some()
             || self.redundancy.is_some()
             || !(self.policies.heal.is_empty() && self.alarms.is_empty())
-    }
-
-    /// Returns the index in `workload` of the source that `source` calls.
-    pub fn callee(&self, source: &Source) -> Option<usize> {
-        let class = source.calls.as_ref()?;
-        self.workload.iter().position(|other| other.class == *class)
     }
 }
 

@@ -2,8 +2,8 @@
 //! except where the file syntax differs from the type (`Portion`, `Image`, `Step`).
 
 use super::{
-    AddedScenarioKeys, Arrivals, Call, Distribution, EvictionDelay, Image, Input, Portion,
-    RateTable, RunConfig, Scenario, ServiceTime, SourceAdditions, Step, TaskAdditions,
+    Arrivals, Call, Distribution, EvictionDelay, Image, Input, Portion, RateTable, Scenario,
+    ServiceTime, Step,
 };
 use schemars::{JsonSchema, Schema, SchemaGenerator, json_schema};
 use serde_json::{Value, json};
@@ -14,54 +14,27 @@ use switchyard_base::clock::{Duration, Time};
 pub fn schema() -> Value {
     let mut schema = schemars::generate::SchemaSettings::draft2020_12()
         .into_generator()
-        .into_root_schema_for::<RunConfig>();
+        .into_root_schema_for::<Scenario>();
     schema.insert("title".to_owned(), json!("Switchyard scenario"));
     let version = schema.pointer_mut("/properties/version").expect("a scenario has a version");
     *version = json!({"description": "Format version, always 1.", "const": super::VERSION});
     schema.to_value()
 }
 
-impl JsonSchema for RunConfig {
-    fn schema_name() -> Cow<'static, str> {
-        Scenario::schema_name()
-    }
-
-    /// Returns the schema of `Scenario`, extended at each level with its additions: the newer
-    /// settings, which are stored in separate structs.
-    fn json_schema(generator: &mut SchemaGenerator) -> Schema {
-        let mut schema = Scenario::json_schema(generator);
-        add_properties(schema.get_mut("properties"), &AddedScenarioKeys::json_schema(generator));
-        let task_schema = TaskAdditions::json_schema(generator);
-        add_properties(generator.definitions_mut()["TaskSpec"].get_mut("properties"), &task_schema);
-        let source_schema = SourceAdditions::json_schema(generator);
-        add_properties(generator.definitions_mut()["Source"].get_mut("properties"), &source_schema);
-        schema
-    }
-}
-
-fn add_properties(properties: Option<&mut Value>, additions: &Schema) {
-    let properties = properties.and_then(Value::as_object_mut).expect("a struct has properties");
-    properties.extend(
-        additions.get("properties").and_then(Value::as_object).cloned().unwrap_or_default(),
-    );
-}
-
-/// Returns the schema of a workload source's `calls`: a single task class name (the original
-/// syntax), or a list of calls.
+/// Returns the schema of a workload source's `calls`: the name of a class, or a list of calls.
 pub(super) fn calls(generator: &mut SchemaGenerator) -> Schema {
     let call = json!({"anyOf": [{"type": "string"}, generator.subschema_for::<Call>()]});
     json_schema!({"anyOf": [{"type": "string"}, {"type": "array", "items": call}, {"type": "null"}]})
 }
 
-/// Returns the schema of a workload source's `arrivals`: `Arrivals` (the original syntax), or a
-/// `RateTable`.
+/// Returns the schema of a workload source's `arrivals`: a process with parameters, or a table.
 pub(super) fn arrivals(generator: &mut SchemaGenerator) -> Schema {
     let forms = [generator.subschema_for::<Arrivals>(), generator.subschema_for::<RateTable>()];
     json_schema!({"anyOf": [forms[0], forms[1], {"type": "null"}]})
 }
 
-/// Returns the schema of a workload source's `service`: a `Distribution` (the original syntax), or
-/// a `ServiceTime`.
+/// Returns the schema of a workload source's `service`: a common distribution, or one that
+/// only a service time may have.
 pub(super) fn service(generator: &mut SchemaGenerator) -> Schema {
     let forms =
         [generator.subschema_for::<Distribution>(), generator.subschema_for::<ServiceTime>()];
@@ -149,29 +122,11 @@ impl JsonSchema for Step {
     fn json_schema(generator: &mut SchemaGenerator) -> Schema {
         let mut at = generator.subschema_for::<Time>().to_value();
         at["description"] = json!("Time of the step.");
-        let load_change = generator.subschema_for::<crate::intervention::LoadChange>().to_value();
         let mut schema = Input::json_schema(generator);
         let inputs = schema
             .get_mut("oneOf")
             .and_then(Value::as_array_mut)
             .expect("an enum has its variants");
-        inputs.push(json!({
-            "description": "Empties the caches of a class, or else those on a worker, a group, a \
-                            region or the workers with a label.",
-            "type": "object",
-            "properties": {"flush": {"type": "string"}},
-            "required": ["flush"],
-            "additionalProperties": false,
-        }));
-        inputs.push(json!({
-            "description": "Scales the arrival rate of sources, and leaves the sizes of their tasks \
-                            alone. Cycles and the rows of a table keep their times, and bursts their \
-                            mean lengths.",
-            "type": "object",
-            "properties": {"set_load": load_change},
-            "required": ["set_load"],
-            "additionalProperties": false,
-        }));
         for input in inputs {
             input["properties"]["at"] = at.clone();
             input["required"].as_array_mut().expect("a variant requires its key").push(json!("at"));

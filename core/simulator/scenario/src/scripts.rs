@@ -2,7 +2,7 @@
 //! is the kind of policy that it implements.
 
 use super::steps::StepPath;
-use super::{AddedScenarioKeys, Binding, Input, Policies, RunConfig, Scenario};
+use super::{Binding, Input, Policies, Scenario};
 use switchyard_base::policy::{Family, Policy};
 use switchyard_policies::script::{Role, Script};
 
@@ -14,7 +14,7 @@ impl Policies {
             Role::Balance => self.balance.script(),
             Role::Place => self.place.script(),
             Role::Retry => self.retry.as_ref()?.script(),
-            _ => self.autoscaler_script(),
+            _ => self.autoscaler.as_ref()?.script(),
         }
     }
 
@@ -35,7 +35,7 @@ impl Policies {
             Role::Balance => self.balance = scripted(script),
             Role::Place => self.place = scripted(script),
             Role::Retry => self.retry = Some(scripted(script)),
-            _ => drop(self.replace_autoscaler(Some(script))),
+            _ => self.autoscaler = Some(scripted(script)),
         }
         if let Some(prerequisite) = Prerequisite::for_role(role) {
             (prerequisite.apply)(self);
@@ -156,40 +156,15 @@ impl Scenario {
             let (role, script) = input.replaced_role()?;
             script.map(|script| (format!("{path}.set_{}", role.key()), role, script))
         });
-        initial.chain(from_sources).chain(from_steps)
-    }
-}
-
-impl AddedScenarioKeys {
-    /// Returns whether a class has a script as its own queue discipline or balancer.
-    pub fn has_script(&self) -> bool {
-        self.scripts().next().is_some()
-    }
-
-    /// Returns the classes' own scripts, each with its path and its role.
-    pub(super) fn scripts(&self) -> impl Iterator<Item = (String, Role, &Script)> {
-        let mut scripts = Vec::new();
-        for (index, added) in self.workload.iter().enumerate() {
-            let queue = added.queue.as_ref().and_then(Policy::script);
-            let balance = added.balance.as_ref().and_then(Policy::script);
-            for (role, script) in [(Role::Queue, queue), (Role::Balance, balance)] {
-                if let Some(script) = script {
-                    scripts.push((format!("workload.{index}.{}", role.key()), role, script));
-                }
-            }
-        }
-        scripts.into_iter()
-    }
-}
-
-impl RunConfig {
-    /// Returns whether a policy script is active at some time during the run.
-    pub fn has_script(&self) -> bool {
-        self.scenario.has_script() || self.additions.has_script()
-    }
-
-    /// Returns every policy script that is active at some time during the run.
-    pub fn scripts(&self) -> impl Iterator<Item = &Script> {
-        self.scenario.scripts().chain(self.additions.scripts().map(|(.., script)| script))
+        let from_tiers = self.workload.iter().enumerate().flat_map(|(index, source)| {
+            let queue = source.queue.as_ref().and_then(Policy::script);
+            let balance = source.balance.as_ref().and_then(Policy::script);
+            [(Role::Queue, queue), (Role::Balance, balance)].into_iter().filter_map(
+                move |(role, script)| {
+                    Some((format!("workload.{index}.{}", role.key()), role, script?))
+                },
+            )
+        });
+        initial.chain(from_sources).chain(from_steps).chain(from_tiers)
     }
 }

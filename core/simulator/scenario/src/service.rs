@@ -20,6 +20,7 @@ pub use placement::{
     NodeTaintsPolicy, Operator, PodAffinity, PodPreference, PodTerm, REGION, Spread, Taint,
     TaintEffect, Toleration, TolerationOperator, Unsatisfied,
 };
+pub(crate) use update::PERCENT_MAX;
 pub use update::{Budget, Portion, UpdateStrategy};
 
 use super::{default_true, is_one, one_u16};

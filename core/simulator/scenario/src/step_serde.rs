@@ -3,9 +3,8 @@
 
 #![allow(clippy::disallowed_names, reason = "`way` is a released field")]
 
-use super::intervention::LoadChange;
 use super::{
-    All, Client, ControlReadMode, DirectedLink, Errors, Impair, Input, Intervention,
+    All, Client, ControlReadMode, DirectedLink, Errors, Impair, Input, LoadChange,
     MembershipMethod, NodeSpec, Rollout, Slow, Step, Submit, TimedCondition,
 };
 use serde::de::{self, Deserialize, Deserializer};
@@ -36,15 +35,11 @@ macro_rules! inputs {
         struct Fields {
             at: Time,
             $($(#[cfg_attr($small, serde(skip))])? $key: Option<payload!(type $Variant $payload)>,)+
-            flush: Option<String>,
-            set_load: Option<LoadChange>,
         }
 
         impl Fields {
             fn into_inputs(self) -> impl Iterator<Item = Input> {
-                let flush = self.flush.map(|target| Intervention::FlushCache(&target).into());
-                let set_load = self.set_load.map(Input::from);
-                [$(self.$key.map(payload!(read $Variant $payload)),)+ flush, set_load].into_iter().flatten()
+                [$(self.$key.map(payload!(read $Variant $payload)),)+].into_iter().flatten()
             }
         }
 
@@ -54,6 +49,9 @@ macro_rules! inputs {
                     $(if cfg!($small) { unreachable!("the small program has no such input") })?
                     map.serialize_entry(stringify!($key), payload!(write value $Variant $payload))
                 })+
+                Input::DelayMessage { .. } | Input::MendLink(..) | Input::CancelFaults => {
+                    write_input(&input.to_written(), map)
+                }
             }
         }
     };
@@ -151,6 +149,8 @@ inputs! {
     // `back` counts log entries back from the last one.
     corrupt_disk: CorruptDisk { node: String, #[serde(default)] back: u32 },
     corrupt_results: CorruptResults(String),
+    flush: Flush(String),
+    set_load: SetLoad(LoadChange),
 }
 
 impl<'de> Deserialize<'de> for Step {
@@ -159,7 +159,7 @@ impl<'de> Deserialize<'de> for Step {
         let at = fields.at;
         let mut inputs = fields.into_inputs();
         match (inputs.next(), inputs.next()) {
-            (Some(input), None) => Ok(Self { at, input }),
+            (Some(input), None) => Ok(Self { at, input: Input::from_written(input) }),
             (None, _) => Err(de::Error::custom(phrase!(
                 "a step needs something to do beside `at`, such as crash: w1",
                 "除了 `at`，还要写明做什么，如 crash: w1"
@@ -176,14 +176,7 @@ impl Serialize for Step {
     fn serialize<S: Serializer>(&self, serializer: S) -> Result<S::Ok, S::Error> {
         let mut map = serializer.serialize_map(Some(2))?;
         map.serialize_entry("at", &self.at)?;
-        match self.input.intervention() {
-            Some(Intervention::FlushCache(target)) => map.serialize_entry("flush", target)?,
-            Some(Intervention::SetLoad { percent, class }) => {
-                let change = LoadChange { percent, class: class.map(str::to_owned) };
-                map.serialize_entry("set_load", &change)?;
-            }
-            _ => write_input(&self.input, &mut map)?,
-        }
+        write_input(&self.input, &mut map)?;
         map.end()
     }
 }

@@ -7,15 +7,18 @@ use crate::calls::find_source;
 use crate::check::CheckResult;
 use crate::model::{Origins, PolicyKey, Scope};
 use crate::{
-    AddedScenarioKeys, Binding, HorizontalScaling, Input, NodeIndex, Problem, ResolvedCall,
-    Scenario, ServiceKind, SourceAdditions, is_default,
+    Binding, HorizontalScaling, Input, NodeIndex, Problem, ResolvedCall, Scenario, ServiceKind,
+    Source, is_default,
 };
 use serde::{Deserialize, Serialize};
 use std::collections::BTreeMap;
 use switchyard_base::clock::Duration;
 use switchyard_base::ids::ServiceId;
 use switchyard_base::order::CollectOrdered as _;
+use switchyard_base::policy::Stack;
+use switchyard_policies::admit::Admit;
 use switchyard_policies::balance::BalancePolicy;
+use switchyard_policies::guard::Guard;
 use switchyard_policies::queue::QueuePolicy;
 use switchyard_text::message;
 
@@ -96,6 +99,58 @@ pub struct TierSetup {
     origins: Origins,
 }
 
+/// Defines [`TierKeys`] and the code that depends on its list of fields: the optional keys that the
+/// classes of a tier share, and the optional keys and flags of each class.
+macro_rules! tier_keys {
+    (shared: $($shared:ident: $shared_type:ty),+; per_class: $($key:ident: $key_type:ty),+;
+     flags: $($flag:ident),+;) => {
+        /// The keys of a tier that a [`Source`] sets, or takes from the first source of its class.
+        #[derive(Clone, Debug, Default, PartialEq)]
+        #[expect(missing_docs, reason = "`Source` describes each key")]
+        pub struct TierKeys {
+            $(pub $shared: Option<$shared_type>,)+
+            $(pub $key: Option<$key_type>,)+
+            $(pub $flag: bool,)+
+        }
+
+        impl TierKeys {
+            fn new(source: &Source, first: &Source) -> Self {
+                Self {
+                    $($shared: source.$shared.as_ref().or(first.$shared.as_ref()).cloned(),)+
+                    $($key: source.$key.as_ref().or(first.$key.as_ref()).cloned(),)+
+                    $($flag: source.$flag || first.$flag,)+
+                }
+            }
+
+            /// Returns the first key that is set among those that the classes of a tier share.
+            pub(crate) fn first_shared_key(&self) -> Option<&'static str> {
+                let keys = [$((stringify!($shared), self.$shared.is_some())),+];
+                keys.iter().find(|(_, is_set)| *is_set).map(|(key, _)| *key)
+            }
+        }
+
+        impl Source {
+            /// Returns whether any key describes the class as a tier of a service.
+            pub(crate) fn has_tier_keys(&self) -> bool {
+                $(self.$shared.is_some() ||)+ $(self.$key.is_some() ||)+ $(self.$flag)||+
+            }
+
+            /// Returns the source without the keys of its tier.
+            #[must_use]
+            pub fn without_tier_keys(self) -> Self {
+                Self { $($shared: None,)+ $($key: None,)+ $($flag: false,)+ ..self }
+            }
+        }
+    };
+}
+
+tier_keys! {
+    shared: threads: u32, balance: BalancePolicy, queue: QueuePolicy, queue_limit: u32,
+        binding: Binding, pool: u32, tier: String;
+    per_class: admit: Stack<Admit>, guard: Stack<Guard>, on_crash: OnCrash, cache: CacheSpec;
+    flags: avoid_failed;
+}
+
 /// The tiers of a scenario.
 #[derive(Clone, Debug, Default)]
 #[non_exhaustive]
@@ -105,7 +160,7 @@ pub struct Tiers {
     /// The index of each source's tier.
     pub tier_of: Vec<usize>,
     /// The tier keys of each source, including those that it takes from its class.
-    pub keys: Vec<SourceAdditions>,
+    pub keys: Vec<TierKeys>,
     /// The binding of the dispatcher, which is early if shared queues replace its central queue.
     pub binding: Binding,
     /// The origins of the policies that each source sets, or takes from its class.
@@ -118,12 +173,11 @@ impl Tiers {
     /// # Errors
     /// Returns an error if `tier` names no suitable class, or the sources of a tier contradict each
     /// other.
-    pub fn new(scenario: &Scenario, additions: &AddedScenarioKeys) -> Result<Self, Problem> {
+    pub fn new(scenario: &Scenario) -> Result<Self, Problem> {
         let mut builder = Builder {
             scenario,
-            additions,
             first_sources: scenario.first_sources(),
-            services: service_indices(scenario, additions),
+            services: service_indices(scenario),
             families: vec![Vec::new(); scenario.workload.len() + scenario.services.len()],
             result: Self { binding: scenario.policies.binding, ..Self::default() },
         };
@@ -132,11 +186,11 @@ impl Tiers {
         }
         let mut result = builder.result;
         let is_tiered = !builder.services.is_empty()
-            || scenario
-                .workload
-                .iter()
-                .any(|source| source.calls.is_some() || !source.nodes.is_empty())
-            || additions.workload.iter().any(SourceAdditions::has_tier_keys);
+            || scenario.workload.iter().any(|source| {
+                source.has_tier_keys()
+                    || !source.listed_calls().is_empty()
+                    || !source.listed_nodes().is_empty()
+            });
         if is_tiered {
             for tier in &mut result.tiers {
                 tier.has_shared_queue = tier.binding.unwrap_or(result.binding) == Binding::Late;
@@ -154,7 +208,7 @@ impl Tiers {
         Self {
             tiers: vec![TierSetup { sources: (0..count as u16).collect(), ..TierSetup::default() }],
             tier_of: vec![0; count],
-            keys: vec![SourceAdditions::default(); count],
+            keys: vec![TierKeys::default(); count],
             binding: scenario.policies.binding,
             origins: vec![Origins::default(); count],
         }
@@ -215,6 +269,12 @@ impl Tiers {
 }
 
 impl Scenario {
+    /// Returns the service name and the class of each source that sets `served_by`.
+    pub fn served_classes(&self) -> impl Iterator<Item = (&String, &String)> {
+        let sources = self.workload.iter();
+        sources.filter_map(|source| Some((source.served_by.as_ref()?, &source.class)))
+    }
+
     /// Returns whether a placement policy, backfilling or batch jobs need all tasks to wait in the
     /// dispatcher's central queue.
     pub(crate) fn needs_central_queue(&self) -> bool {
@@ -232,20 +292,16 @@ impl Scenario {
 }
 
 /// Returns the index of the service of each class that `served_by` or an autoscaler gives one.
-fn service_indices<'a>(
-    scenario: &'a Scenario,
-    additions: &'a AddedScenarioKeys,
-) -> BTreeMap<&'a str, usize> {
+fn service_indices<'a>(scenario: &'a Scenario) -> BTreeMap<&'a str, usize> {
     let scaled = scenario.scalers().iter().map(|scaler| (&scaler.service, &scaler.class));
     let with_index = |(name, class): (&String, &'a String)| {
         Some((class.as_str(), scenario.services.iter().position(|service| service.name == *name)?))
     };
-    additions.served_classes(scenario).chain(scaled).filter_map(with_index).collect_ordered()
+    scenario.served_classes().chain(scaled).filter_map(with_index).collect_ordered()
 }
 
 struct Builder<'a> {
     scenario: &'a Scenario,
-    additions: &'a AddedScenarioKeys,
     first_sources: BTreeMap<&'a str, usize>,
     services: BTreeMap<&'a str, usize>,
     /// The tiers that differ only in their nodes: those of each class at the index of its first
@@ -259,12 +315,11 @@ impl Builder<'_> {
     fn add(&mut self, index: usize) -> CheckResult {
         let workload = &self.scenario.workload;
         let first = self.first_sources[workload[index].class.as_str()];
-        let keys = self.additions.source(index).tier_keys_or(self.additions.source(first));
+        let keys = TierKeys::new(&workload[index], &workload[first]);
         let host = keys.tier.as_deref().map(|class| self.find_host(index, class)).transpose()?;
-        let sets_nodes =
-            !workload[index].nodes.is_empty() || self.additions.source(index).empty_lists.nodes;
+        let sets_nodes = workload[index].nodes.is_some();
         let with_nodes = if sets_nodes { index } else { self.scenario.class_origin(index) };
-        let nodes = &workload[host.unwrap_or(with_nodes)].nodes;
+        let nodes = workload[host.unwrap_or(with_nodes)].listed_nodes();
         let service = self.service_of(host.unwrap_or(index));
         let family = service.map_or(host.unwrap_or(first), |service| workload.len() + service);
         let family = &mut self.families[family];
@@ -277,7 +332,7 @@ impl Builder<'_> {
         if existing.is_none() {
             family.push(number);
             let service = service.map(|service| ServiceId(service as u16));
-            tiers.push(TierSetup { nodes: nodes.clone(), service, ..TierSetup::default() });
+            tiers.push(TierSetup { nodes: nodes.to_vec(), service, ..TierSetup::default() });
         }
         tiers[number].join(index, &keys)?;
         self.result.tier_of.push(number);
@@ -294,7 +349,7 @@ impl Builder<'_> {
         let mut origins = Origins::default();
         for (slot, key) in PolicyKey::ALL.iter().enumerate() {
             let parent = if key.scope() == Scope::NamedClass { class_origin } else { first };
-            if key.is_set_by(&self.scenario.workload[index], self.additions.source(index)) {
+            if key.is_set_by(&self.scenario.workload[index]) {
                 origins[slot] = Some(index as u16);
             } else if index != parent {
                 origins[slot] = self.result.origins[parent][slot];
@@ -309,14 +364,14 @@ impl Builder<'_> {
         let workload = &self.scenario.workload;
         let host =
             find_source(&self.first_sources, class).map_err(|text| Problem::new("tier", text))?;
-        let nodes = &workload[index].nodes;
-        if self.additions.source(host).tier.as_ref().is_some_and(|other| other != class) {
+        let nodes = workload[index].listed_nodes();
+        if self.scenario.workload[host].tier.as_ref().is_some_and(|other| other != class) {
             let message = message!(
                 "class {class:?} has no tier of its own: name a class that does not set tier",
                 "类别“{class}”没有自己的层：请改为一个没有设置 tier 的类别"
             );
             Err(Problem::new("tier", message))
-        } else if !nodes.is_empty() && *nodes != workload[host].nodes {
+        } else if !nodes.is_empty() && nodes != workload[host].listed_nodes() {
             Err(contradiction("nodes", host))
         } else if self
             .service_of(index)
@@ -369,7 +424,7 @@ impl TierSetup {
         }
     }
 
-    fn join(&mut self, source: usize, keys: &SourceAdditions) -> CheckResult {
+    fn join(&mut self, source: usize, keys: &TierKeys) -> CheckResult {
         self.sources.push(source as u16);
         let agreements = [
             ("threads", merge(&mut self.threads, keys.threads.as_ref())),

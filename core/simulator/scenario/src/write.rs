@@ -3,7 +3,7 @@
 //! Parsing the output gives an equal scenario.
 
 use super::repair::escape_json;
-use super::{RunConfig, Scenario, ScenarioError};
+use super::{Scenario, ScenarioError};
 use serde::Serialize;
 use std::fmt::Write;
 use switchyard_base::yaml::{Node, Value, parse, parse_trusted};
@@ -16,13 +16,11 @@ impl Scenario {
     pub fn to_yaml(&self) -> String {
         to_yaml(self)
     }
-}
 
-impl RunConfig {
-    /// Returns the YAML of [`RunConfig::to_yaml`], after checking that it can be read back.
+    /// Returns the YAML of [`Scenario::to_yaml`], after checking that it can be read back.
     ///
     /// # Errors
-    /// Returns an error if the configuration is invalid, or has a
+    /// Returns an error if the scenario is invalid, or has a
     /// [custom policy](switchyard_base::policy::Policy::custom). The error has a path but no line.
     pub fn try_to_yaml(&self) -> Result<String, ScenarioError> {
         let yaml = self.to_yaml();

@@ -3,38 +3,22 @@
 // The built-in scenario that demonstrates each policy.
 pub mod shown;
 
-#[cfg(test)]
-pub(crate) mod tests;
-
 use switchyard_base::program;
-use switchyard_scenario::{RunConfig, Scenario};
-
-/// The key and YAML source of each built-in scenario that [`Scenario::parse`] and [`scenario`] can
-/// read. [`ALL_SCENARIOS`] also has those that need a [`RunConfig`].
-pub const SCENARIOS: &[(&str, &str)] = ALL_SCENARIOS.split_at(COUNT_WITHOUT_ADDED_KEYS).0;
-
-/// The key and title of each scenario in [`SCENARIOS`].
-pub const TITLES: &[(&str, &str)] = ALL_TITLES.split_at(COUNT_WITHOUT_ADDED_KEYS).0;
+use switchyard_scenario::Scenario;
 
 /// Defines the tables from scenario keys, which are the stems of the YAML file names.
 macro_rules! table {
-    ($($plain:literal,)+ with_added_keys: $($added:literal,)*) => {
-        const COUNT_WITHOUT_ADDED_KEYS: usize = [$($plain),+].len();
-        table! { $($plain,)+ $($added,)* }
-    };
     ($($key:literal,)+) => {
         /// The key and YAML source of every built-in scenario, in the order of the web page's
         /// scenario chooser.
-        pub const ALL_SCENARIOS: &[(&str, &str)] = &[
+        pub const SCENARIOS: &[(&str, &str)] = &[
             $(($key, switchyard_base::static_text!("scenarios/", $key, ".yaml")),)+
-            #[cfg(test)]
-            tests::SCENARIO,
         ];
 
-        /// The key and title of every built-in scenario, in the order of [`ALL_SCENARIOS`]. The
+        /// The key and title of every built-in scenario, in the order of [`SCENARIOS`]. The
         /// titles are extracted at compile time, so code that only shows titles does not link in
         /// the YAML sources.
-        pub const ALL_TITLES: &[(&str, &str)] = &[$(($key, {
+        pub const TITLES: &[(&str, &str)] = &[$(($key, {
             const TEXT: &str = switchyard_base::static_text!("scenarios/", $key, ".yaml");
             const BYTES: [u8; title(TEXT).len()] = to_array(title(TEXT));
             match str::from_utf8(&BYTES) {
@@ -223,8 +207,6 @@ table! {
     "team-queues",
     "share-taken-back",
     "live-cluster",
-
-    with_added_keys:
     "cache-stampede",
     "cache-flush",
     "connection-pool",
@@ -265,10 +247,10 @@ const SMALL_SCENARIOS: &[(&str, &str)] = sources![
     "live-cluster",
 ];
 
-/// Returns the part of [`ALL_SCENARIOS`] that this program has.
+/// Returns the part of [`SCENARIOS`] that this program has.
 #[doc(hidden)]
 pub fn scenarios() -> &'static [(&'static str, &'static str)] {
-    if program::is_small() { SMALL_SCENARIOS } else { ALL_SCENARIOS }
+    if program::is_small() { SMALL_SCENARIOS } else { SCENARIOS }
 }
 
 /// Returns the value of `title:` in a scenario's YAML source, without quotes.
@@ -298,51 +280,49 @@ const fn to_array<const N: usize>(bytes: &[u8]) -> [u8; N] {
 }
 
 /// Returns the built-in scenario named `key`.
-pub fn config(key: &str) -> Option<RunConfig> {
-    let (_, text) = scenarios().iter().find(|(entry_key, _)| *entry_key == key)?;
-    Some(RunConfig::parse(text).expect("a test reads every built-in scenario"))
-}
-
-/// Returns the built-in scenario named `key`, unless it has settings that a `Scenario` cannot hold.
-/// Use [`config`] for those.
 pub fn scenario(key: &str) -> Option<Scenario> {
-    config(key)?.as_scenario().cloned()
+    let (_, text) = scenarios().iter().find(|(entry_key, _)| *entry_key == key)?;
+    Some(Scenario::parse(text).expect("a test reads every built-in scenario"))
 }
 
 /// Returns the first built-in scenario, `playground`.
 pub fn default_scenario() -> Scenario {
-    let (key, _) = ALL_TITLES[0];
+    let (key, _) = TITLES[0];
     scenario(key).expect("the scenario is built in")
 }
 
 /// Returns the key of the built-in scenario that equals `scenario`, if there is one.
 pub fn key_of(scenario: &Scenario) -> Option<&'static str> {
-    find(&scenario.title, &|builtin| builtin.as_scenario() == Some(scenario))
-}
-
-/// Returns the key of the built-in scenario that equals `config`, if there is one.
-pub fn key_of_config(config: &RunConfig) -> Option<&'static str> {
-    find(&config.scenario.title, &|builtin| builtin == config)
+    find(&scenario.title, &|builtin| builtin == scenario)
 }
 
 /// Returns the key of the built-in scenario that has the same title as `scenario` and runs
-/// identically. Unlike [`key_of`], this accepts a copy with another summary. The keys in
-/// [`RunConfig::additions`] are not compared.
+/// identically. Unlike [`key_of`], this accepts a copy with another summary.
 #[doc(hidden)]
 pub fn origin_of(scenario: &Scenario) -> Option<&'static str> {
     let title = scenario.title.as_str();
-    find(title, &|builtin| {
-        builtin.scenario.title == title && builtin.scenario.eq_ignoring_description(scenario)
-    })
+    find(title, &|builtin| builtin.title == title && builtin.eq_ignoring_description(scenario))
 }
 
 /// Returns the key of the first built-in scenario that contains `title` and satisfies `is_match`.
-pub(crate) fn find(title: &str, is_match: &dyn Fn(&RunConfig) -> bool) -> Option<&'static str> {
+pub(crate) fn find(title: &str, is_match: &dyn Fn(&Scenario) -> bool) -> Option<&'static str> {
     let contains_title = |text: &str| !title.is_empty() && text.contains(title);
     let parses_to_match =
-        |text: &str| RunConfig::parse(text).is_ok_and(|builtin| is_match(&builtin));
+        |text: &str| Scenario::parse(text).is_ok_and(|builtin| is_match(&builtin));
     scenarios()
         .iter()
         .find(|(_, text)| contains_title(text) && parses_to_match(text))
         .map(|(key, _)| *key)
+}
+
+#[cfg(test)]
+mod tests {
+    use super::TITLES;
+
+    #[test]
+    fn every_title_identifies_its_scenario() {
+        for entry @ (_, title) in TITLES {
+            assert_eq!(TITLES.iter().find(|(_, other)| other == title), Some(entry));
+        }
+    }
 }

@@ -7,7 +7,7 @@
 
 use switchyard_base::clock::{Duration, MICROS_PER_SECOND, Time};
 
-use switchyard_scenario::{Arrivals, Problem, RunConfig, Scenario};
+use switchyard_scenario::{Arrivals, Problem, Scenario};
 use switchyard_trace::trace::{DecisionCandidate, Event, EventKind, MessageKind, Sink, Site};
 use switchyard_world::world::World;
 
@@ -37,42 +37,31 @@ impl MessageCost {
 /// Returns `scenario` resized to `workers` workers, with the same proportions of worker kinds and
 /// the same load per worker. Drops scripted inputs that refer to removed workers, and the expected
 /// metric values, which apply only to the original size.
-pub fn scale_to_workers(scenario: &Scenario, workers: u16) -> Scenario {
-    scale_config(scenario.clone().into(), workers).scenario
-}
-
-/// Resizes a whole configuration as [`scale_to_workers`] does, including its tables of rates.
-pub fn scale_config(mut scaled: RunConfig, workers: u16) -> RunConfig {
-    let original_count = worker_count(&scaled.scenario).max(1);
+pub fn scale_to_workers(mut scaled: Scenario, workers: u16) -> Scenario {
+    let original_count = worker_count(&scaled).max(1);
     let mut original_so_far = 0;
     let mut assigned = 0;
-    for spec in &mut scaled.scenario.nodes {
+    for spec in &mut scaled.nodes {
         // Round the cumulative counts, so that the rounded counts add up to `workers`.
         original_so_far += u32::from(spec.count);
         let scaled_so_far = original_so_far * u32::from(workers) / original_count;
         spec.count = (scaled_so_far - assigned) as u16;
         assigned = scaled_so_far;
     }
-    scaled.scenario.nodes.retain(|spec| spec.count > 0);
+    scaled.nodes.retain(|spec| spec.count > 0);
 
     let factor = f64::from(workers) / f64::from(original_count);
-    for index in 0..scaled.scenario.workload.len() {
-        scaled.edit_source(index, |source, added| {
-            if let Some(table) = &mut added.arrivals {
-                table.scale(factor);
-            } else if let Some(arrivals) = &mut source.arrivals {
-                *arrivals = scale_rate(arrivals, factor);
-            }
-        });
+    for arrivals in scaled.workload.iter_mut().filter_map(|source| source.arrivals.as_mut()) {
+        *arrivals = scale_rate(arrivals, factor);
     }
 
-    scaled.scenario.expect.clear();
-    while let Err(Problem { path, .. }) = World::from_config(&scaled) {
+    scaled.expect.clear();
+    while let Err(Problem { path, .. }) = World::new(&scaled) {
         let index = path
             .strip_prefix("script.")
             .and_then(|rest| rest.split('.').next()?.parse::<usize>().ok());
-        match index.filter(|index| *index < scaled.scenario.script.len()) {
-            Some(index) => drop(scaled.scenario.script.remove(index)),
+        match index.filter(|index| *index < scaled.script.len()) {
+            Some(index) => drop(scaled.script.remove(index)),
             None => break,
         }
     }
@@ -95,20 +84,7 @@ pub fn measure(
     from: Time,
     duration: Duration,
 ) -> Result<MessageCost, Problem> {
-    measure_config(&scenario.clone().into(), workers, from, duration)
-}
-
-/// Measures the message rates of a whole configuration, as [`measure`] does.
-///
-/// # Errors
-/// Returns an error if the configuration is invalid.
-pub fn measure_config(
-    config: &RunConfig,
-    workers: u16,
-    from: Time,
-    duration: Duration,
-) -> Result<MessageCost, Problem> {
-    let mut world = World::from_config(&scale_config(config.clone(), workers))?;
+    let mut world = World::new(&scale_to_workers(scenario.clone(), workers))?;
     world.run(from, &mut ());
     let mut count = MessageCounter::default();
     world.run(from + duration, &mut count);
@@ -122,18 +98,15 @@ pub fn measure_config(
     })
 }
 
+/// Returns `arrivals` with `factor` times its rate. An interval is rounded down, but not to 0.
 fn scale_rate(arrivals: &Arrivals, factor: f64) -> Arrivals {
     let scale_gap = |gap: Duration| Duration(((gap.0 as f64 / factor) as u64).max(1));
-    match arrivals.clone() {
-        Arrivals::Poisson { rate } => Arrivals::Poisson { rate: rate * factor },
+    match *arrivals {
         Arrivals::Deterministic { every } => Arrivals::Deterministic { every: scale_gap(every) },
         Arrivals::Uniform { low, high } => {
             Arrivals::Uniform { low: scale_gap(low), high: scale_gap(high) }
         }
-        Arrivals::Bursty { rate, on, off } => Arrivals::Bursty { rate: rate * factor, on, off },
-        Arrivals::Diurnal { rate, swing: relative_amplitude, period } => {
-            Arrivals::Diurnal { rate: rate * factor, swing: relative_amplitude, period }
-        }
+        _ => arrivals.with_rate_scaled(factor),
     }
 }
 
@@ -167,7 +140,7 @@ mod tests {
         let scenario = Scenario::parse("version: 1\nuntil: 9s\nnodes: [{count: 3}, {count: 1, cpu: 4}]\nworkload: [{arrivals: {poisson: {rate: 2}}, service: {fixed: 1s}}]").unwrap();
         for (workers, counts) in [(8, vec![6, 2]), (4, vec![3, 1]), (10, vec![7, 3]), (1, vec![1])]
         {
-            let scaled = scale_to_workers(&scenario, workers);
+            let scaled = scale_to_workers(scenario.clone(), workers);
             assert_eq!(scaled.nodes.iter().map(|spec| spec.count).collect::<Vec<_>>(), counts);
             let rate = 2.0 * f64::from(workers) / 4.0;
             assert_eq!(scaled.workload[0].arrivals, Some(Arrivals::Poisson { rate }));
@@ -190,7 +163,7 @@ mod tests {
         }
         assert!(costs[2].tasks > 50.0 * costs[0].tasks, "{costs:?}");
         assert!(costs[2].consensus < 20.0 * costs[0].consensus, "{costs:?}");
-        assert!(scale_to_workers(&scenario, 5).script.len() < scenario.script.len());
-        assert_eq!(scale_to_workers(&scenario, 8).script, scenario.script);
+        assert!(scale_to_workers(scenario.clone(), 5).script.len() < scenario.script.len());
+        assert_eq!(scale_to_workers(scenario.clone(), 8).script, scenario.script);
     }
 }

@@ -78,9 +78,7 @@ use crate::builtin;
 use crate::session::typical_submit;
 use switchyard_base::clock::{Duration, Time};
 use switchyard_scenario::model::Model;
-use switchyard_scenario::{
-    AddedScenarioKeys, Input, Intervention, Problem, RunConfig, Scenario, Step,
-};
+use switchyard_scenario::{Input, Problem, Scenario, Step};
 use switchyard_text::localise;
 use switchyard_trace::predicate::{EventCategories, Predicate};
 use switchyard_trace::trace::{DecisionCandidate, Event, Fingerprint, Sink};
@@ -122,8 +120,6 @@ pub const EXERCISES: &[(&str, &str)] = &[
     entry!("paxos"),
     entry!("protocols"),
     entry!("monitoring"),
-    #[cfg(test)]
-    builtin::tests::EXERCISE,
 ];
 
 /// The time by which the input `delay` postpones a message.
@@ -148,6 +144,10 @@ pub struct Exercise {
     pub never: Vec<Predicate>,
     /// Predicates that must be true at the end of the run.
     pub end: Vec<Predicate>,
+    /// The seeds from which a student's ID selects one.
+    pub student_seeds: Vec<u64>,
+    /// The rules of a design brief, which has neither inputs nor predicates.
+    pub brief: Option<DesignBrief>,
 }
 
 /// The progress that a sequence of inputs made towards an exercise's goals.
@@ -199,26 +199,21 @@ impl Grade {
     }
 }
 
-/// Returns the built-in exercise named `key`, unless its scenario has keys that only
-/// [`Assignment::builtin`] can return.
+/// Returns the current version of the built-in exercise named `key`.
 pub fn exercise(key: &str) -> Option<Exercise> {
-    released::find_current(key)?.into_exercise()
+    released::find_current(key)
 }
 
 /// Returns the built-in exercise that uses `scenario`: a current version if one does, and otherwise
 /// the earliest released version that does.
 pub fn find_by_scenario(scenario: &Scenario) -> Option<Exercise> {
-    released::find_run(scenario, &AddedScenarioKeys::default())
+    released::find_run(scenario)
 }
 
 /// Returns `exercise` adapted to a run of `scenario`, if that is the exercise's scenario with its
-/// default seed or one of `student_seeds`.
-fn adapt_to_run(
-    mut exercise: Exercise,
-    student_seeds: &[u64],
-    scenario: &Scenario,
-) -> Option<Exercise> {
-    if student_seeds.contains(&scenario.seed) {
+/// default seed or a student's.
+fn adapt_to_run(mut exercise: Exercise, scenario: &Scenario) -> Option<Exercise> {
+    if exercise.student_seeds.contains(&scenario.seed) {
         exercise.scenario.seed = scenario.seed;
     }
     exercise.scenario.eq_ignoring_description(scenario).then_some(exercise)
@@ -229,9 +224,7 @@ fn adapt_to_run(
 /// # Errors
 /// Returns an error if `text` is not a valid exercise.
 pub fn read(key: &'static str, text: &str) -> Result<Exercise, String> {
-    ExerciseFile::parse(text)?.to_rules(key, builtin::ALL_SCENARIOS)?.into_exercise().ok_or_else(
-        || localise!("this scenario needs an Assignment", "这个场景需要用 Assignment 读取"),
-    )
+    ExerciseFile::parse(text)?.to_rules(key, builtin::SCENARIOS)
 }
 
 /// An event sink that collects the event categories of the current step and the fingerprint of the
@@ -255,33 +248,19 @@ impl Exercise {
     /// # Errors
     /// Returns an error if the exercise or its scenario does not allow the inputs.
     pub fn grade(&self, inputs: &[Step]) -> Result<Grade, RuleViolation> {
-        self.grade_with(&AddedScenarioKeys::default(), inputs)
-    }
-
-    /// Grades `inputs` like [`Self::grade`], with the scenario keys added after 0.1.0, which an
-    /// [`Assignment`] may use.
-    ///
-    /// # Errors
-    /// Returns an error if the exercise or its scenario does not allow the inputs.
-    pub fn grade_with(
-        &self,
-        additions: &AddedScenarioKeys,
-        inputs: &[Step],
-    ) -> Result<Grade, RuleViolation> {
-        self.grade_in(additions, inputs, crate::start::create_world)
+        self.grade_in(inputs, crate::start::create_world)
     }
 
     /// Grades `inputs` in the world that `create_world` builds.
     fn grade_in(
         &self,
-        additions: &AddedScenarioKeys,
         inputs: &[Step],
-        create_world: impl FnOnce(&RunConfig) -> Result<World, Problem>,
+        create_world: impl FnOnce(&Scenario) -> Result<World, Problem>,
     ) -> Result<Grade, RuleViolation> {
-        let mut config = RunConfig::new(self.scenario.clone(), additions.clone());
-        self.check_inputs(&config, inputs)?;
-        config.scenario.script.extend_from_slice(inputs);
-        let mut world = create_world(&config).map_err(RuleViolation::Wrong)?;
+        let mut scenario = self.scenario.clone();
+        self.check_inputs(inputs)?;
+        scenario.script.extend_from_slice(inputs);
+        let mut world = create_world(&scenario).map_err(RuleViolation::Wrong)?;
 
         let mut grade =
             Grade { reached: Vec::new(), broken: None, end: Vec::new(), fingerprint: 0 };
@@ -310,7 +289,7 @@ impl Exercise {
     }
 
     /// Checks that the number and kinds of `inputs` are allowed.
-    fn check_inputs(&self, config: &RunConfig, inputs: &[Step]) -> Result<(), RuleViolation> {
+    fn check_inputs(&self, inputs: &[Step]) -> Result<(), RuleViolation> {
         if inputs.len() > self.inputs_max {
             return Err(RuleViolation::TooMany(self.inputs_max));
         }
@@ -319,7 +298,7 @@ impl Exercise {
         if inputs.iter().any(|step| step.input.has_script()) {
             return Err(RuleViolation::MayNot(switchyard_policies::script::KEY.to_owned()));
         }
-        match inputs.iter().find(|step| !self.allows(config, &step.input)) {
+        match inputs.iter().find(|step| !self.allows(&step.input)) {
             Some(step) => Err(RuleViolation::MayNot(input_name(&step.input))),
             None => Ok(()),
         }
@@ -327,19 +306,18 @@ impl Exercise {
 
     /// Returns whether `input` is of an allowed kind. A task or a delay must be the one that the
     /// page offers, because a completion code could hold any other.
-    fn allows(&self, config: &RunConfig, input: &Input) -> bool {
+    fn allows(&self, input: &Input) -> bool {
+        let scenario = &self.scenario;
         let is_listed = |name: &str| self.may.iter().any(|allowed| allowed == name);
-        match (input, input.intervention()) {
-            (Input::Submit(_), _) => {
-                is_listed("submit") && typical_submit(&Model::new(config)).as_ref() == Some(input)
+        match input {
+            Input::Submit(_) => {
+                is_listed("submit") && typical_submit(&Model::new(scenario)).as_ref() == Some(input)
             }
             // The page sends a write where no worker could run a task.
-            (Input::Write('a'..='z'), _) if is_listed("submit") => {
-                config.scenario.nodes.is_empty() || typical_submit(&Model::new(config)).is_none()
+            Input::Write('a'..='z') if is_listed("submit") => {
+                scenario.nodes.is_empty() || typical_submit(&Model::new(scenario)).is_none()
             }
-            (_, Some(Intervention::DelayMessage { by, .. })) if is_listed("delay") => {
-                by == MESSAGE_DELAY
-            }
+            &Input::DelayMessage { by, .. } if is_listed("delay") => by == MESSAGE_DELAY,
             _ => is_listed(&input_name(input)),
         }
     }
@@ -364,9 +342,9 @@ fn consecutive_seeds(first: u64, count: u32) -> Vec<u64> {
 
 /// Returns the name of `input` in a scenario's script.
 fn input_name(input: &Input) -> String {
-    // An exercise that allows `cancel` must not let a student lower the load.
-    if matches!(input.intervention(), Some(Intervention::SetLoad { .. })) {
-        return "set_load".to_owned();
+    // Stored exercises allow a flush by listing `cancel`.
+    if matches!(input, Input::Flush(_)) {
+        return "cancel".to_owned();
     }
     match serde_json::to_value(input) {
         Ok(serde_json::Value::Object(fields)) => fields.keys().next().cloned().unwrap_or_default(),

@@ -1,7 +1,7 @@
 //! Shareable links that encode a run: the scenario, the user's inputs in each branch (alternative
 //! timeline), and the time being viewed.
 //!
-//! A link such as `v2.640.eNqd...` consists of the format version, the payload's length and the
+//! A link such as `v3.640.eNqd...` consists of the format version, the payload's length and the
 //! payload, which is zlib-compressed JSON in base64url. The zlib checksum detects an altered link,
 //! and the length detects a truncated one. An unchanged built-in scenario is referenced by its key,
 //! which keeps its links short. The link is stored in a URL's fragment, so it is never sent to a
@@ -14,14 +14,31 @@ use payload::{LinkPayload, format_of, read};
 use std::collections::BTreeMap;
 use std::fmt;
 use switchyard_base::clock::Time;
-use switchyard_scenario::{AddedScenarioKeys, Policies, Problem, RunConfig, Scenario, Step};
-use switchyard_text::localise;
+use switchyard_scenario::{Policies, Problem, Scenario, Step};
 
 mod payload;
+mod v2;
 
-/// The contents of a link as of version 0.1.0. [`RunLink`] adds the later scenario keys.
+/// The contents of a link.
+///
+/// ```
+/// # mod switchyard { pub use {switchyard_scenario as scenario, switchyard_session::*}; }
+/// use switchyard::{link::RunLink, scenario::RunConfig, session::Session};
+///
+/// let config = RunConfig::parse(
+///     "{version: 1, nodes: [{name: cpu}], workload: [{tasks: [{work: 8s}, {work: 2s}]}]}",
+/// )?;
+/// let mut session = Session::from_config(config)?;
+/// session.seek("9s".parse()?);
+/// // The playground opens this text after `play/#`.
+/// let text = RunLink::from_session(&session).try_encode()?;
+///
+/// let (replayed, _divergence) = RunLink::decode(&text)?.open()?;
+/// assert_eq!(replayed.fingerprint(), session.fingerprint());
+/// # Ok::<(), Box<dyn std::error::Error>>(())
+/// ```
 #[derive(Clone, Debug, PartialEq)]
-pub struct Link {
+pub struct RunLink {
     /// The scenario.
     pub scenario: Scenario,
     /// The branches of the run, with the user's inputs in each.
@@ -43,7 +60,7 @@ pub struct Link {
     pub engine: String,
 }
 
-impl Link {
+impl RunLink {
     /// Creates a link to the start of `scenario`.
     pub fn from_scenario(scenario: Scenario) -> Self {
         Self {
@@ -59,10 +76,31 @@ impl Link {
         }
     }
 
-    /// Creates a link like [`RunLink::from_session`], but without the keys added after 0.1.0.
-    #[deprecated(note = "drops the keys added after 0.1.0: use `RunLink::from_session`")]
-    pub fn of(session: &Session) -> Self {
-        RunLink::from_session(session).link
+    /// Creates a link to the current time of `session`, with all its branches and hashes.
+    pub fn from_session(session: &Session) -> Self {
+        Self {
+            tree: session.tree(),
+            at: session.now(),
+            fingerprint: Some(session.fingerprint().value()),
+            marks: session.intermediate_hashes(),
+            ..Self::from_scenario(session.scenario().clone())
+        }
+    }
+
+    /// Creates a link to only the current branch of `session`, at time `at` with the given
+    /// `fingerprint`.
+    pub fn from_branch(session: &Session, at: Time, fingerprint: Option<u64>) -> Self {
+        Self {
+            tree: BranchTree::single_branch(session.inputs().to_vec()),
+            at,
+            fingerprint,
+            ..Self::from_scenario(session.scenario().clone())
+        }
+    }
+
+    /// Returns the scenario with the inputs of the current branch appended to its script.
+    pub fn to_scenario(&self) -> Scenario {
+        scenario_with_inputs(&self.scenario, self.inputs())
     }
 
     /// Returns the user's inputs in the branch being viewed.
@@ -76,7 +114,7 @@ impl Link {
     /// # Errors
     /// Returns an error if the scenario is invalid. The error is the first problem found.
     pub fn open(self) -> Result<(Session, Option<ReplayDivergence>), Problem> {
-        RunLink::from(self).open()
+        self.open_within(OPENING_STEPS_MAX)
     }
 
     /// Returns whether any of the link's branches or lanes uses a scripted policy.
@@ -85,97 +123,6 @@ impl Link {
         self.scenario.has_script()
             || inputs.any(|step| step.input.has_script())
             || self.lanes.iter().any(Policies::has_script)
-    }
-
-    /// Returns the link's text, without `#`.
-    pub fn encode(&self) -> String {
-        LinkPayload::new(self, &AddedScenarioKeys::default()).text()
-    }
-}
-
-/// The complete contents of a link.
-///
-/// ```
-/// # mod switchyard { pub use {switchyard_scenario as scenario, switchyard_session::*}; }
-/// use switchyard::{link::RunLink, scenario::RunConfig, session::Session};
-///
-/// let config = RunConfig::parse(
-///     "{version: 1, nodes: [{name: cpu}], workload: [{tasks: [{work: 8s}, {work: 2s}]}]}",
-/// )?;
-/// let mut session = Session::from_config(config)?;
-/// session.seek("9s".parse()?);
-/// // The playground opens this text after `play/#`.
-/// let text = RunLink::from_session(&session).try_encode()?;
-///
-/// let (replayed, _divergence) = RunLink::decode(&text)?.open()?;
-/// assert_eq!(replayed.fingerprint(), session.fingerprint());
-/// # Ok::<(), Box<dyn std::error::Error>>(())
-/// ```
-#[derive(Clone, Debug, PartialEq)]
-#[non_exhaustive]
-pub struct RunLink {
-    /// The scenario, the user's inputs and the view state.
-    pub link: Link,
-    /// The scenario keys added after 0.1.0.
-    pub additions: AddedScenarioKeys,
-}
-
-impl From<Link> for RunLink {
-    fn from(link: Link) -> Self {
-        Self { link, additions: AddedScenarioKeys::default() }
-    }
-}
-
-impl RunLink {
-    /// Creates a link to the start of the run that `config` describes.
-    pub fn from_config(config: RunConfig) -> Self {
-        Self { link: Link::from_scenario(config.scenario), additions: config.additions }
-    }
-
-    /// Creates a link to the current time of `session`, with all its branches and hashes.
-    pub fn from_session(session: &Session) -> Self {
-        let link = Link {
-            tree: session.tree(),
-            at: session.now(),
-            fingerprint: Some(session.fingerprint().value()),
-            marks: session.intermediate_hashes(),
-            ..Link::from_scenario(session.config().scenario.clone())
-        };
-        Self { link, additions: session.config().additions.clone() }
-    }
-
-    /// Creates a link to only the current branch of `session`, at time `at` with the given
-    /// `fingerprint`.
-    pub fn from_branch(session: &Session, at: Time, fingerprint: Option<u64>) -> Self {
-        let Self { link, additions } = Self::from_config(session.config().clone());
-        Self {
-            link: Link {
-                tree: BranchTree::single_branch(session.inputs().to_vec()),
-                at,
-                fingerprint,
-                ..link
-            },
-            additions,
-        }
-    }
-
-    /// Returns whether any of the link's classes, branches or lanes uses a scripted policy.
-    pub fn has_script(&self) -> bool {
-        self.link.has_script() || self.additions.has_script()
-    }
-
-    /// Returns the run's configuration, with the inputs of the current branch appended to its
-    /// script.
-    pub fn to_config(&self) -> RunConfig {
-        config_with_inputs(&self.link.scenario, &self.additions, self.link.inputs())
-    }
-
-    /// Replays the shared session and reports any divergence, like [`Link::open`].
-    ///
-    /// # Errors
-    /// Returns an error if the scenario is invalid. The error is the first problem found.
-    pub fn open(self) -> Result<(Session, Option<ReplayDivergence>), Problem> {
-        self.open_within(OPENING_STEPS_MAX)
     }
 
     /// Replays the shared session like [`RunLink::open`], taking at most `steps_max` steps.
@@ -187,9 +134,8 @@ impl RunLink {
         self,
         steps_max: u64,
     ) -> Result<(Session, Option<ReplayDivergence>), Problem> {
-        let Link { scenario, tree, at, fingerprint, marks, .. } = self.link;
-        let config = RunConfig::new(scenario, self.additions);
-        let mut session = Session::from_config_and_tree(config, tree, at, steps_max)?;
+        let Self { scenario, tree, at, fingerprint, marks, .. } = self;
+        let mut session = Session::from_tree(scenario, tree, at, steps_max)?;
         let is_same_run = fingerprint.is_none_or(|hash| session.seek_fingerprint(hash));
         let divergence = (!is_same_run).then(|| session.find_divergence(&marks));
         Ok((session, divergence))
@@ -197,7 +143,7 @@ impl RunLink {
 
     /// Returns the link's text, without `#`.
     pub fn encode(&self) -> String {
-        LinkPayload::new(&self.link, &self.additions).text()
+        LinkPayload::new(self).text()
     }
 
     /// Returns the text of [`RunLink::encode`], after checking that it can be decoded.
@@ -235,11 +181,11 @@ impl std::error::Error for LinkError {}
 
 /// Returns the text of a link to a run with a single branch, without `#`.
 pub fn encode(scenario: &Scenario, inputs: &[Step], at: Time, fingerprint: Option<u64>) -> String {
-    Link {
+    RunLink {
         tree: BranchTree::single_branch(inputs.to_vec()),
         at,
         fingerprint,
-        ..Link::from_scenario(scenario.clone())
+        ..RunLink::from_scenario(scenario.clone())
     }
     .encode()
 }
@@ -267,29 +213,8 @@ pub fn is_link(text: &str) -> bool {
         || !is_document && format_of(fragment).is_some_and(|(_, rest)| starts_with_length(rest))
 }
 
-/// Decodes a link from its text, with or without `#`, or from a whole URL.
-///
-/// # Errors
-/// Returns an error if the link is truncated, altered or of an unknown version, if its scenario is
-/// invalid, or if it has scenario keys that only [`RunLink::decode`] supports.
-pub fn decode(text: &str) -> Result<Link, LinkError> {
-    let RunLink { link, additions } = read(text)?;
-    if additions.is_empty() {
-        Ok(link)
-    } else {
-        Err(LinkError(localise!(
-            "the link's scenario has keys that are not supported here",
-            "链接中的场景含有这里不支持的字段"
-        )))
-    }
-}
-
-fn config_with_inputs(
-    scenario: &Scenario,
-    additions: &AddedScenarioKeys,
-    inputs: &[Step],
-) -> RunConfig {
+fn scenario_with_inputs(scenario: &Scenario, inputs: &[Step]) -> Scenario {
     let mut extended = scenario.clone();
     extended.script.extend_from_slice(inputs);
-    RunConfig::new(extended, additions.clone())
+    extended
 }

@@ -58,9 +58,7 @@ pub use notation::{
     Axis, combine_axes, full_path, parse_axis, parse_setting, settings_from_link,
     settings_from_policies, settings_from_protocols,
 };
-pub use setting::{
-    LANE_COUNT_RANGE, Lane, LaneConfig, RaceError, SEED_COUNT_RANGE, Setting, lane_configs, lanes,
-};
+pub use setting::{LANE_COUNT_RANGE, Lane, RaceError, SEED_COUNT_RANGE, Setting, lanes};
 pub use sweep::{DEFAULT_LOAD_COUNT, Sweep, loads_between, parse_loads};
 pub use table::{FirstDifference, PairedComparison, Row, Table};
 pub use work::{WorkCounts, shortfalls};
@@ -71,9 +69,9 @@ pub use {
 };
 
 use seed_run::{SeedOutcome, SeedRun};
+use switchyard_scenario::Scenario;
 #[cfg(not(target_arch = "wasm32"))]
 use switchyard_scenario::model::Model;
-use switchyard_scenario::{RunConfig, Scenario};
 #[cfg(doc)]
 use switchyard_world::world::World;
 
@@ -102,7 +100,7 @@ const PROGRESS_STEPS: u64 = 20_000;
 /// assert_eq!(turnaround, [27.0, 13.0]);
 /// ```
 pub struct Race {
-    lanes: Vec<LaneConfig>,
+    lanes: Vec<Lane>,
     seeds: u32,
     /// The results of the finished seeds.
     outcomes: Vec<SeedOutcome>,
@@ -117,26 +115,17 @@ impl Race {
     /// # Errors
     /// Returns an error if the number of lanes or seeds is out of range, or if a lane is invalid.
     /// The error names the first invalid lane and the path of its problem.
-    pub fn new(base: &Scenario, settings: &[Setting], seeds: u32) -> Result<Self, RaceError> {
-        Self::from_config(&base.clone().into(), settings, seeds)
-    }
-
-    /// Creates a race from a `RunConfig`, which also holds the settings that `Scenario` has no
-    /// fields for.
-    ///
-    /// # Errors
-    /// Returns an error if the lanes or seeds are invalid, as for [`Race::new`].
     pub fn from_config(
-        base: &RunConfig,
+        base: &Scenario,
         settings: &[Setting],
         seeds: u32,
     ) -> Result<Self, RaceError> {
         setting::check_seeds(seeds)?;
-        Self::start(lane_configs(base, settings)?, seeds)
+        Self::start(lanes(base, settings)?, seeds)
     }
 
-    fn start(lanes: Vec<LaneConfig>, seeds: u32) -> Result<Self, RaceError> {
-        let seed_run = Some(SeedRun::new(&lanes, lanes[0].config.scenario.seed)?);
+    fn start(lanes: Vec<Lane>, seeds: u32) -> Result<Self, RaceError> {
+        let seed_run = Some(SeedRun::new(&lanes, lanes[0].scenario.seed)?);
         Ok(Self { lanes, seeds, outcomes: Vec::new(), seed_run })
     }
 
@@ -152,10 +141,7 @@ impl Race {
         self.outcomes.push(seed_run.outcome(&self.lanes, &[], &Goals::default()));
         let done = self.outcomes.len() as u32;
         self.seed_run = if done < self.seeds {
-            Some(SeedRun::new(
-                &self.lanes,
-                self.lanes[0].config.scenario.seed.wrapping_add(done.into()),
-            )?)
+            Some(SeedRun::new(&self.lanes, self.lanes[0].scenario.seed.wrapping_add(done.into()))?)
         } else {
             None
         };
@@ -183,7 +169,7 @@ impl Race {
         has_percentiles: bool,
         on_progress: &(dyn Fn(f64) + Sync),
     ) -> Result<RaceResults, RaceError> {
-        let mut harms = hidden_harm::metrics(&Model::new(&self.lanes[0].config));
+        let mut harms = hidden_harm::metrics(&Model::new(&self.lanes[0].scenario));
         harms.retain(|harm| added.iter().all(|metric| metric.key() != harm.key()));
         let metrics = [added, &harms].concat();
         let mut results = self.run_all_seeds(&metrics, goals, has_percentiles, on_progress)?;
@@ -216,7 +202,7 @@ impl Race {
             .cloned()
             .collect();
         let lanes = &self.lanes;
-        let first_seed = self.lanes[0].config.scenario.seed;
+        let first_seed = self.lanes[0].scenario.seed;
         let run_seed = |seed_index: usize, on_progress: &dyn Fn(f64)| {
             let mut seed_run = SeedRun::new(lanes, first_seed.wrapping_add(seed_index as u64))?;
             while !seed_run.advance(lanes, PROGRESS_STEPS)? {

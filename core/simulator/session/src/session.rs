@@ -77,7 +77,7 @@ pub const EVENTS_MAX: usize = 200_000;
 /// # Ok::<(), Box<dyn std::error::Error>>(())
 /// ```
 pub struct Session {
-    config: Rc<RunConfig>,
+    scenario: Rc<Scenario>,
     /// Invariant: this is the model of `config`.
     model: SharedModel,
     /// The ID of the current run. Each replacement of the scenario gets a new one.
@@ -133,38 +133,25 @@ impl Session {
         Self::with_event_limit(scenario, EVENTS_MAX)
     }
 
+    /// Creates a session at the start of a scenario that was read from a text.
+    ///
+    /// # Errors
+    /// Returns an error if an edit has made the scenario invalid, as for [`Session::new`].
+    pub fn from_config(config: RunConfig) -> Result<Self, Problem> {
+        Self::new(config.scenario)
+    }
+
     /// Creates a session that retains only the newest `events_max` events of each branch.
     ///
     /// # Errors
     /// Returns an error if the scenario is invalid, as for [`Session::new`].
     pub fn with_event_limit(scenario: Scenario, events_max: usize) -> Result<Self, Problem> {
-        Self::from_config_with_event_limit(scenario.into(), events_max)
-    }
-
-    /// Creates a session from a `RunConfig`: a scenario together with the keys that its file format
-    /// gained after version 0.1.0.
-    ///
-    /// # Errors
-    /// Returns an error if the scenario is invalid, as for [`Session::new`].
-    pub fn from_config(config: RunConfig) -> Result<Self, Problem> {
-        Self::from_config_with_event_limit(config, EVENTS_MAX)
-    }
-
-    /// Creates a session from a `RunConfig` that retains only the newest `events_max` events of
-    /// each branch.
-    ///
-    /// # Errors
-    /// Returns an error if the scenario is invalid, as for [`Session::new`].
-    pub fn from_config_with_event_limit(
-        config: RunConfig,
-        events_max: usize,
-    ) -> Result<Self, Problem> {
-        let snapshot = Snapshot::start(&config)?;
+        let snapshot = Snapshot::start(&scenario)?;
         let first = Branch::new(BranchId(0), 0, snapshot.clone(), events_max);
-        let config = Rc::new(config);
+        let scenario = Rc::new(scenario);
         Ok(Self {
-            model: Model::shared(Rc::clone(&config)),
-            config,
+            model: Model::shared(Rc::clone(&scenario)),
+            scenario,
             run_id: 0,
             branches: vec![first],
             next_ids: NextIds { branch: 1, revision: 0, run: 1 },
@@ -398,47 +385,40 @@ impl Session {
         &self.branches[self.current].inputs
     }
 
-    /// Returns the configuration with the current branch's inputs added to its script.
-    pub fn to_config(&self) -> RunConfig {
-        self.config_with_inputs(self.inputs())
-    }
-
-    /// Returns the original configuration with `inputs` added to its script.
-    pub fn config_with_inputs(&self, inputs: &[Step]) -> RunConfig {
-        let mut config = self.config().clone();
-        config.scenario.script.extend_from_slice(inputs);
-        config.scenario.prune_and_sort_script();
-        config
-    }
-
-    /// Returns the scenario with the current branch's inputs added to its script. Omits the keys
-    /// added after 0.1.0.
-    #[deprecated(note = "drops the keys added after 0.1.0: use `to_config`")]
+    /// Returns the scenario with the current branch's inputs added to its script.
     pub fn to_scenario(&self) -> Scenario {
-        self.to_config().scenario
+        self.scenario_with_inputs(self.inputs())
     }
 
-    /// Returns the original configuration, without the user's inputs.
-    pub fn config(&self) -> &RunConfig {
-        &self.config
+    /// Returns the original scenario with `inputs` added to its script.
+    pub fn scenario_with_inputs(&self, inputs: &[Step]) -> Scenario {
+        let mut scenario = self.scenario().clone();
+        scenario.script.extend_from_slice(inputs);
+        scenario.prune_and_sort_script();
+        scenario
     }
 
-    /// Returns the model of the original configuration, which describes the run.
+    /// Returns [`Session::to_scenario`] in the form that [`Session::from_config`] takes.
+    pub fn to_config(&self) -> RunConfig {
+        RunConfig { scenario: self.to_scenario() }
+    }
+
+    /// Returns the original scenario, without the user's inputs.
+    pub fn scenario(&self) -> &Scenario {
+        &self.scenario
+    }
+
+    /// Returns the model of the original scenario, which describes the run.
     #[doc(hidden)]
     pub fn model(&self) -> &SharedModel {
         &self.model
     }
 
-    fn set_config(&mut self, config: Rc<RunConfig>) {
-        if !Rc::ptr_eq(&self.config, &config) {
-            self.model = Model::shared(Rc::clone(&config));
-            self.config = config;
+    fn set_scenario(&mut self, scenario: Rc<Scenario>) {
+        if !Rc::ptr_eq(&self.scenario, &scenario) {
+            self.model = Model::shared(Rc::clone(&scenario));
+            self.scenario = scenario;
         }
-    }
-
-    /// Returns the original scenario. Omits the keys added after 0.1.0.
-    pub fn scenario(&self) -> &Scenario {
-        &self.config.scenario
     }
 
     /// Returns the ID of the current run. It changes when the scenario is replaced, and changes

@@ -1,7 +1,7 @@
 //! Creates the world (the simulation's state) that an interactive session or an exercise starts
 //! with.
 
-use switchyard_scenario::{Problem, RunConfig};
+use switchyard_scenario::{Problem, Scenario};
 use switchyard_world::world::World;
 
 #[cfg(test)]
@@ -12,11 +12,11 @@ std::thread_local! {
     pub(crate) static SEED_PERTURBATION: std::cell::Cell<u64> = const { std::cell::Cell::new(0) };
 }
 
-/// Creates a world with [`World::from_config`], or with a seed offset if a test has set one.
-pub(crate) fn create_world(config: &RunConfig) -> Result<World, Problem> {
+/// Creates a world with [`World::new`], or with a seed offset if a test has set one.
+pub(crate) fn create_world(scenario: &Scenario) -> Result<World, Problem> {
     #[cfg(test)]
     if let seed_offset @ 1.. = SEED_PERTURBATION.get() {
-        return World::from_config_with_seed_offset(config, seed_offset);
+        return World::with_seed_offset(scenario, seed_offset);
     }
-    World::from_config(config)
+    World::new(scenario)
 }

@@ -45,27 +45,25 @@ const PACKING_QUEUES: [&str; 4] = ["easy", "conservative", "drf", "max_min"];
 impl PictureKind {
     /// Returns the picture kind for `scenario`, from the first rule that applies.
     pub fn from_scenario(scenario: &Scenario) -> Self {
-        Self::from_model(&Model::from_scenario(scenario))
+        Self::from_model(&Model::new(scenario))
     }
 
     /// Returns the picture kind for a run, whose sources may have their own policies.
     #[doc(hidden)]
     pub fn from_model(model: &Model) -> Self {
-        let scripted = |predicate: fn(&Input) -> bool| {
-            model.script().iter().any(|step| predicate(&step.input))
-        };
-        let compares_protocols = model.compare().is_some();
-        let has_sharded_data = model.data().is_some();
+        let scripted =
+            |predicate: fn(&Input) -> bool| model.script.iter().any(|step| predicate(&step.input));
+        let compares_protocols = model.compare.is_some();
+        let has_sharded_data = model.data.is_some();
         if compares_protocols {
             Self::Cluster
         } else if has_tiers(model) {
             Self::System
-        } else if model.autoscale().is_some() || scripted(|input| matches!(input, Input::Update(_)))
-        {
+        } else if model.autoscale.is_some() || scripted(|input| matches!(input, Input::Update(_))) {
             Self::Autoscale
         } else if has_sharded_data {
             Self::Ring
-        } else if model.batch().is_some() {
+        } else if model.batch.is_some() {
             kind_from_batch(model)
         } else if model.is_replicated() {
             kind_from_replication(model)
@@ -102,7 +100,7 @@ fn has_tiers(model: &Model) -> bool {
 }
 
 fn kind_from_batch(model: &Model) -> PictureKind {
-    let is_packed = model.batch().as_ref().is_some_and(|batch| {
+    let is_packed = model.batch.as_ref().is_some_and(|batch| {
         !batch.queues.is_empty()
             || batch.jobs.iter().flat_map(|job| &job.stages).any(|stage| stage.gang > 1)
     });
@@ -119,11 +117,11 @@ fn kind_from_replication(model: &Model) -> PictureKind {
                 | Input::FillDisk(_)
         )
     };
-    if model.control().as_ref().is_some_and(|protocol| protocol.key() == "paxos") {
+    if model.control.as_ref().is_some_and(|protocol| protocol.key() == "paxos") {
         PictureKind::Paxos
-    } else if !model.logs().is_empty()
-        || model.script().iter().any(|step| is_about_logs(&step.input))
-        || model.control().as_ref().is_some_and(compacts_early)
+    } else if !model.logs.is_empty()
+        || model.script.iter().any(|step| is_about_logs(&step.input))
+        || model.control.as_ref().is_some_and(compacts_early)
     {
         PictureKind::Logs
     } else {
@@ -138,37 +136,37 @@ fn compacts_early(protocol: &ControlPolicy) -> bool {
 }
 
 fn kind_from_policies(model: &Model) -> PictureKind {
-    let tasks = || model.sources().flat_map(|source| source.tasks());
-    let nodes: u32 = model.nodes().iter().map(|node| u32::from(node.count)).sum();
+    let tasks = || model.workload.iter().flat_map(|source| &source.tasks);
+    let nodes: u32 = model.nodes.iter().map(|node| u32::from(node.count)).sum();
     let has_late_binding = *model.binding().value == Binding::Late;
     let has_clients = model.client().is_some()
         || model.retry().value.is_some()
         || !model.guard().value.is_empty()
         || !model.admit().value.is_empty();
-    let has_sizes = model.sources().any(|source| source.cpu().is_some())
+    let has_sizes = model.sources().any(|source| source.cpu.is_some())
         || tasks().any(|task| task.cpu.is_some());
     let is_bag_of_tasks =
-        model.sources().all(|source| source.arrivals().is_none() && source.clients().is_none());
-    let has_crash = model.script().iter().any(|step| matches!(step.input, Input::Crash(_)));
-    let has_regions = model.nodes().iter().any(|node| node.region.is_some());
-    let has_failing_containers = model.services().iter().any(|service| service.fails.is_some());
+        model.sources().all(|source| source.arrivals.is_none() && source.clients.is_none());
+    let has_crash = model.script.iter().any(|step| matches!(step.input, Input::Crash(_)));
+    let has_regions = model.nodes.iter().any(|node| node.region.is_some());
+    let has_failing_containers = model.services.iter().any(|service| service.fails.is_some());
     // Such a run ends with empty nodes, and only the containers' lifetimes show the order.
     let stops_in_order = model.stops_services_in_order();
-    let has_taints = model.nodes().iter().any(|node| !node.taints.is_empty());
-    let has_detector_policy = model.detector().is_some();
-    let has_heartbeat_timeout = model.detect().is_some();
+    let has_taints = model.nodes.iter().any(|node| !node.taints.is_empty());
+    let has_detector_policy = model.policies.detector.is_some();
+    let has_heartbeat_timeout = model.policies.detect.is_some();
 
     if has_failing_containers || stops_in_order {
         PictureKind::Autoscale
-    } else if !model.services().is_empty() {
+    } else if !model.services.is_empty() {
         if has_taints { PictureKind::Funnel } else { PictureKind::Cluster }
-    } else if model.redundancy().is_some() || has_detector_policy {
+    } else if model.redundancy.is_some() || has_detector_policy {
         PictureKind::Detector
     } else if !model.has_sources()
-        || !model.heal().is_empty() && has_heartbeat_timeout && !has_clients
+        || !model.policies.heal.is_empty() && has_heartbeat_timeout && !has_clients
     {
         PictureKind::Cluster
-    } else if !model.heal().is_empty() && nodes > 1 {
+    } else if !model.policies.heal.is_empty() && nodes > 1 {
         PictureKind::Balance
     } else if has_clients {
         PictureKind::Requests

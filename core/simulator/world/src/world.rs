@@ -212,16 +212,15 @@ impl World {
     /// its path.
     pub fn new(scenario: &Scenario) -> Result<Self, Problem> {
         scenario.check()?;
-        Self::from_checked_model(&Model::from_scenario(scenario), Parts::of_program())
+        Self::from_checked_model(&Model::new(scenario), Parts::of_program())
     }
 
-    /// Creates a world from a [`RunConfig`], which covers every key of a scenario file.
+    /// Creates the initial world of a scenario that was read from a text.
     ///
     /// # Errors
-    /// Returns an error if the configuration is invalid, as [`World::new`] does.
+    /// Returns an error if an edit has made the scenario invalid, as [`World::new`] does.
     pub fn from_config(config: &RunConfig) -> Result<Self, Problem> {
-        config.check()?;
-        Self::from_checked_model(&Model::new(config), Parts::of_program())
+        Self::new(config)
     }
 
     /// Creates a world that has only the given optional `parts`. The caller must have checked the
@@ -231,7 +230,7 @@ impl World {
     /// Returns an error if the scenario, its script or its random faults need a missing part.
     #[doc(hidden)]
     pub fn from_checked_model(model: &Model<'_>, parts: Parts) -> Result<Self, Problem> {
-        Self::build(model, parts, model.seed()).map_err(problem_without_path)
+        Self::build(model, parts, model.seed).map_err(problem_without_path)
     }
 
     /// Creates a world with the same tasks as [`World::new`], but adds `seed_offset` to the seed of
@@ -240,25 +239,11 @@ impl World {
     /// # Errors
     /// Returns an error if the scenario is invalid, as [`World::new`] does.
     pub fn with_seed_offset(scenario: &Scenario, seed_offset: u64) -> Result<Self, Problem> {
-        Self::from_config_with_seed_offset(&scenario.clone().into(), seed_offset)
-    }
-
-    /// Creates a world from a [`RunConfig`], adding `seed_offset` to the seed of everything but the
-    /// tasks.
-    ///
-    /// # Errors
-    /// Returns an error if the configuration is invalid, as [`World::new`] does.
-    pub fn from_config_with_seed_offset(
-        config: &RunConfig,
-        seed_offset: u64,
-    ) -> Result<Self, Problem> {
-        config.check()?;
-        let reseeded = Scenario {
-            seed: config.scenario.seed.wrapping_add(seed_offset),
-            ..config.scenario.clone()
-        };
-        let model = Model::from_parts(&reseeded, &config.additions);
-        Self::build(&model, Parts::of_program(), config.scenario.seed).map_err(problem_without_path)
+        scenario.check()?;
+        let reseeded =
+            Scenario { seed: scenario.seed.wrapping_add(seed_offset), ..scenario.clone() };
+        let model = Model::new(&reseeded);
+        Self::build(&model, Parts::of_program(), scenario.seed).map_err(problem_without_path)
     }
 
     /// Disables fencing, so that reports of outdated attempts are accepted from now on. Used to
@@ -275,24 +260,24 @@ impl World {
         let dispatcher = Dispatcher::new(
             &setup.policies,
             setup.task_graph_info(),
-            BalancerRngs::new(Rng::stream(model.seed(), "balance"), setup.classes.len()),
-            Rng::stream(model.seed(), "queue"),
+            BalancerRngs::new(Rng::stream(model.seed, "balance"), setup.classes.len()),
+            Rng::stream(model.seed, "queue"),
         );
 
         let mut world = Self {
             timeline: Timeline::default(),
-            inputs: Inputs::new(model.script().len()),
+            inputs: Inputs::new(model.script.len()),
             sources: Sources::new(&setup, task_seed)?,
             tasks: Tasks::default(),
             dependencies: Dependencies::new(&setup),
             job_pool: model
-                .multiprogramming()
+                .multiprogramming
                 .map(|settings| JobPool::new(settings, model.queue().value)),
             keys: KeyTable::new(&setup.keys),
-            active_policies: ActivePolicies::new(&setup.policies, model.context_switch()),
+            active_policies: ActivePolicies::new(&setup.policies, model.context_switch),
             routes: Routes::default(),
             control_plane: ControlPlane::standalone(dispatcher),
-            network: Network::new(model.network(), model.is_replicated(), model.seed())?,
+            network: Network::new(&model.network, model.is_replicated(), model.seed)?,
             workers: Workers::new(&setup),
             containers: Services::new(model)?,
             extensions: Extensions::default(),
@@ -304,7 +289,7 @@ impl World {
             setup: Arc::new(setup),
         };
 
-        for spec in model.nodes() {
+        for spec in &model.nodes {
             for copy in 0..spec.count {
                 world.add_worker(spec, copy)?;
             }
@@ -316,7 +301,7 @@ impl World {
         if model.is_elastic() || model.served_classes().next().is_some() {
             (parts.require_elasticity()?.init)(&mut world, model);
         }
-        if let Some(control) = model.control() {
+        if let Some(control) = &model.control {
             world.init_control_nodes(control, model);
         }
         world.routes.init_routes(&world.extensions, &mut context!(world));
@@ -327,15 +312,15 @@ impl World {
             (parts.require_resilience()?.init)(&mut world, model, task_seed)?;
         }
         // Shards avoid the spares, which supervision has just chosen.
-        if model.data().is_some() {
+        if model.data.is_some() {
             (parts.require_elasticity()?.place_shards)(&mut world);
         }
-        if let Some(batch) = model.batch() {
+        if let Some(batch) = &model.batch {
             (parts.require_batch()?.init)(&mut world, batch, task_seed)?;
         }
 
         world.sources.start(&world.setup, &mut world.timeline);
-        for step in model.script() {
+        for step in &model.script {
             world.schedule(step.clone());
         }
         world.schedule_random_faults(model);
@@ -355,7 +340,7 @@ impl World {
             .filter_map(|node| Some(node.replica.as_ref()?.name.to_string()))
             .collect();
         let workers: Vec<_> = self.workers.iter().map(|worker| worker.name.to_string()).collect();
-        for step in swarm::random_fault_steps(model.written_scenario(), &controls, &workers) {
+        for step in swarm::random_fault_steps(model, &controls, &workers) {
             self.schedule(step);
         }
         let scripted = self.inputs.script.len();

@@ -2,8 +2,8 @@
 
 use super::passes;
 use serde_json::Value;
-use switchyard::exercise::{AllowedChange, Assignment, BRIEFS, Design, DesignBrief};
 use switchyard::rng::Rng;
+use switchyard_api::exercise::{AllowedChange, Assignment, BRIEFS, Design, DesignBrief};
 
 const DESIGN_COUNT: usize = 300;
 const DRAWS_MAX: usize = 100_000;
@@ -108,8 +108,8 @@ fn random_designs(key: &str, brief: &DesignBrief) -> Vec<Design> {
             design.set(&change.path, random_value(change, &mut rng));
         }
 
-        let Ok(config) = brief.config(&design, 1) else { continue };
-        if (BUDGET_SHARE_MIN * budget..=budget).contains(&DesignBrief::cores(&config.scenario)) {
+        let Ok(scenario) = brief.scenario(&design, 1) else { continue };
+        if (BUDGET_SHARE_MIN * budget..=budget).contains(&DesignBrief::cores(&scenario)) {
             designs.push(design);
         }
         if designs.len() == DESIGN_COUNT {

@@ -3,17 +3,17 @@
 //! custom policy is `Probe`, whose decisions reveal its parameter `target`.
 
 use super::probe::{COUNTDOWN_START, Probe};
-use super::{Build, config, custom, run};
+use super::{Build, custom, run, scenario};
 use switchyard::clock::{Duration, MICROS_PER_SECOND, Time};
 use switchyard::detect::{DetectionMethod, Detector};
-use switchyard::export::database::{Recorder, RunInputs, RunStatus};
-use switchyard::export::{self, Report, gantt, ndjson, shiviz, summary, tasks};
 use switchyard::link::RunLink;
 use switchyard::policy::{Extensible, Policy, Stack};
 use switchyard::race::Race;
-use switchyard::scenario::{Input, RunConfig};
+use switchyard::scenario::{Input, Scenario};
 use switchyard::session::Session;
 use switchyard::trace::{EventKind, Sink, Trace};
+use switchyard_api::export::database::{Recorder, RunInputs, RunStatus};
+use switchyard_api::export::{self, Report, gantt, ndjson, shiviz, summary, tasks};
 
 const DETECTED_CRASH: &[(&str, &str)] =
     &[("policies.detect", "fixed_timeout"), ("script", "[{at: 20.5s, crash: w}]")];
@@ -21,7 +21,7 @@ const DETECTED_CRASH: &[(&str, &str)] =
 #[test]
 fn queue_discipline_chooses_the_first_task() {
     check_family::<switchyard::queue::Queue>(&Case {
-        base: config(&[]),
+        base: scenario(&[]),
         build: |values| Probe::boxed(values),
         input: Input::SetQueue,
         decision: first_task,
@@ -31,7 +31,7 @@ fn queue_discipline_chooses_the_first_task() {
 #[test]
 fn balancer_chooses_the_node() {
     check_family::<switchyard::balance::Balance>(&Case {
-        base: config(&[("nodes", "[{count: 4}]")]),
+        base: scenario(&[("nodes", "[{count: 4}]")]),
         build: |values| Probe::boxed(values),
         input: Input::SetBalance,
         decision: first_node,
@@ -41,7 +41,7 @@ fn balancer_chooses_the_node() {
 #[test]
 fn placer_chooses_the_node() {
     check_family::<switchyard::place::Place>(&Case {
-        base: config(&[
+        base: scenario(&[
             ("nodes", "[{count: 4}]"),
             ("policies", "{binding: late, place: first_fit}"),
         ]),
@@ -54,7 +54,7 @@ fn placer_chooses_the_node() {
 #[test]
 fn predictor_decides_which_task_is_shortest() {
     check_family::<switchyard::predict::Predict>(&Case {
-        base: config(&[("policies.queue", "sjf")]),
+        base: scenario(&[("policies.queue", "sjf")]),
         build: |values| Probe::boxed(values),
         input: Input::SetPredict,
         decision: first_task,
@@ -64,7 +64,7 @@ fn predictor_decides_which_task_is_shortest() {
 #[test]
 fn guard_limits_the_attempts() {
     check_family::<switchyard::guard::Guard>(&Case {
-        base: config(&[("policies.guard", "bulkhead")]),
+        base: scenario(&[("policies.guard", "bulkhead")]),
         build: |values| Probe::boxed(values),
         // Guards limit a client's calls. A `Stack` is a list of policies that apply together.
         input: |policy| Input::SetGuard(Stack(vec![policy])),
@@ -75,7 +75,7 @@ fn guard_limits_the_attempts() {
 #[test]
 fn admission_rule_limits_the_attempts() {
     check_family::<switchyard::admit::Admit>(&Case {
-        base: config(&[("policies.admit", "queue_length")]),
+        base: scenario(&[("policies.admit", "queue_length")]),
         build: |values| Probe::boxed(values),
         input: |policy| Input::SetAdmit(Stack(vec![policy])),
         decision: started_count,
@@ -85,7 +85,7 @@ fn admission_rule_limits_the_attempts() {
 #[test]
 fn monitor_decides_when_a_node_is_down() {
     check_family::<switchyard::detect::Detection>(&Case {
-        base: config(DETECTED_CRASH),
+        base: scenario(DETECTED_CRASH),
         build: |values| detector(DetectionMethod::Heartbeats(Probe::boxed(values))),
         input: Input::SetDetect,
         decision: seconds_until_down,
@@ -95,7 +95,7 @@ fn monitor_decides_when_a_node_is_down() {
 #[test]
 fn membership_protocol_decides_when_a_node_is_down() {
     check_family::<switchyard::detect::Detection>(&Case {
-        base: config(DETECTED_CRASH),
+        base: scenario(DETECTED_CRASH),
         build: |values| detector(DetectionMethod::Peers(Probe::boxed(values))),
         input: Input::SetDetect,
         decision: seconds_until_down,
@@ -105,7 +105,7 @@ fn membership_protocol_decides_when_a_node_is_down() {
 #[test]
 fn healer_decides_when_a_node_restarts() {
     check_family::<switchyard::heal::Heal>(&Case {
-        base: config(&[("policies.heal", "restart")]),
+        base: scenario(&[("policies.heal", "restart")]),
         build: |values| Probe::boxed(values),
         input: |policy| Input::SetHeal(Stack(vec![policy])),
         decision: |trace| {
@@ -116,7 +116,7 @@ fn healer_decides_when_a_node_restarts() {
 
 struct Case<F: Extensible> {
     /// A configuration with a built-in policy of the family.
-    base: RunConfig,
+    base: Scenario,
     build: Build<F::Object>,
     /// Creates the input that switches a run to the policy.
     input: fn(Policy<F>) -> Input,
@@ -125,21 +125,21 @@ struct Case<F: Extensible> {
 }
 
 impl<F: Extensible> Case<F> {
-    fn config_with(&self, key: &'static str, target: i64) -> RunConfig {
-        let mut config = self.base.clone();
-        config.scenario.policies.apply_input(&(self.input)(custom(key, self.build, target)));
-        config
+    fn scenario_with(&self, key: &'static str, target: i64) -> Scenario {
+        let mut scenario = self.base.clone();
+        scenario.policies.apply_input(&(self.input)(custom(key, self.build, target)));
+        scenario
     }
 }
 
 fn check_family<F: Extensible>(case: &Case<F>) {
-    let mine = case.config_with("mine", 2);
-    let yours = case.config_with("yours", 3);
+    let mine = case.scenario_with("mine", 2);
+    let yours = case.scenario_with("yours", 3);
     assert_eq!((case.decision)(&run(&mine).trace), Some(2));
     assert_eq!((case.decision)(&run(&yours).trace), Some(3));
 
     // The policy's name does not affect the fingerprint, a hash of the run's events.
-    let later_copy = case.config_with("copy", 2);
+    let later_copy = case.scenario_with("copy", 2);
     assert_eq!(run(&later_copy).fingerprint, run(&mine).fingerprint);
 
     let path = format!("policies.{}.mine.target", F::NAME);
@@ -150,13 +150,13 @@ fn check_family<F: Extensible>(case: &Case<F>) {
     check_switch(case, &yours);
     check_race([("built-in", &case.base), ("mine", &mine), ("yours", &yours)]);
     assert_refused::<F>(mine.try_to_yaml().unwrap_err());
-    assert_refused::<F>(RunLink::from_config(mine.clone()).try_encode().unwrap_err());
+    assert_refused::<F>(RunLink::from_scenario(mine.clone()).try_encode().unwrap_err());
     check_exports(&mine);
 }
 
 /// Runs `config` to its end, rewinds it, and switches to a custom policy.
-fn check_switch<F: Extensible>(case: &Case<F>, config: &RunConfig) {
-    let mut session = Session::from_config(config.clone()).unwrap();
+fn check_switch<F: Extensible>(case: &Case<F>, scenario: &Scenario) {
+    let mut session = Session::new(scenario.clone()).unwrap();
     session.seek(Time::NEVER);
     assert_ne!((case.decision)(session.trace()), Some(2));
 
@@ -174,19 +174,19 @@ fn check_switch<F: Extensible>(case: &Case<F>, config: &RunConfig) {
     }
 }
 
-fn check_race(configs: [(&str, &RunConfig); 3]) {
-    let (_, base) = configs[0];
-    let lanes = configs.map(|(name, config)| (name, config.scenario.policies.clone()));
+fn check_race(scenarios: [(&str, &Scenario); 3]) {
+    let (_, base) = scenarios[0];
+    let lanes = scenarios.map(|(name, scenario)| (name, scenario.policies.clone()));
     let mut race = Race::from_policies(base, &lanes, 2).unwrap();
     while !race.advance(1_000).unwrap() {}
     let table = race.table();
-    let text = export::race::text(&base.scenario, &table);
-    for (index, (name, config)) in configs.into_iter().enumerate() {
+    let text = export::race::text(&base, &table);
+    for (index, (name, scenario)) in scenarios.into_iter().enumerate() {
         assert_eq!(table.lanes[index].setting.name, name);
-        assert_eq!(table.lanes[index].fingerprint, run(config).fingerprint.value(), "{name}");
+        assert_eq!(table.lanes[index].fingerprint, run(scenario).fingerprint.value(), "{name}");
         assert!(text.contains(name), "{text}");
     }
-    assert!(export::race::json(&base.scenario, &table).to_string().contains("custom/yours"));
+    assert!(export::race::json(&base, &table).to_string().contains("custom/yours"));
 }
 
 #[track_caller]
@@ -197,9 +197,8 @@ fn assert_refused<F: Extensible>(error: impl ToString) {
 }
 
 /// Writes each output format of a run, none of which may panic or fail.
-fn check_exports(config: &RunConfig) {
-    let scenario = &config.scenario;
-    let super::Run { world, trace, fingerprint } = run(config);
+fn check_exports(scenario: &Scenario) {
+    let super::Run { world, trace, fingerprint } = run(scenario);
     let view = world.view();
     let report = Report::new(scenario, &view, &world, fingerprint);
     assert!(summary::text(scenario, &view, &report).contains(&report.fingerprint));

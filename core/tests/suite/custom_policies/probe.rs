@@ -5,15 +5,15 @@ use super::PARAMS;
 use switchyard::admit::{Admitter, Arrival};
 use switchyard::balance::{Balancer, Context, NodeState, Request};
 use switchyard::clock::{Duration, Time};
-use switchyard::detect::{self, Membership, Monitor};
 use switchyard::failure::Failure;
 use switchyard::guard::{Call, Gate, Permit};
-use switchyard::heal::{self, Healer, Remedy, Signal};
 use switchyard::ids::{NodeId, TaskId};
 use switchyard::place::{Placement, Placer};
 use switchyard::policy::Values;
 use switchyard::predict::{Predictor, TaskFeatures};
 use switchyard::queue::{EnqueueReason, Item, QueueDiscipline};
+use switchyard_api::detect::{self, Membership, Monitor};
+use switchyard_api::heal::{self, Healer, Remedy, Signal};
 
 /// The time from which detectors and healing rules wait for `target` seconds.
 pub const COUNTDOWN_START: Time = Time(30_000_000);

@@ -2,7 +2,7 @@
 //! on), tested with a queue discipline.
 
 use super::probe::Probe;
-use super::{config, custom, run};
+use super::{custom, run, scenario};
 use switchyard::clock::{MICROS_PER_SECOND, Time};
 use switchyard::export::{Report, summary};
 use switchyard::link::RunLink;
@@ -10,7 +10,7 @@ use switchyard::place::Place;
 use switchyard::policy::{Entry, Param, Values};
 use switchyard::queue::{QueueDiscipline, QueuePolicy};
 use switchyard::race::Race;
-use switchyard::scenario::{Input, Policies, RunConfig, Step};
+use switchyard::scenario::{Input, Policies, Scenario, Step};
 use switchyard::session::Session;
 
 /// Builds the test policy `Probe`, which first starts the task whose priority is its `target`
@@ -25,14 +25,13 @@ fn queue(key: &'static str) -> QueuePolicy {
 }
 
 /// Returns a configuration that begins with the policy `mine`, and then switches to `next_key`.
-fn switching_to(next_key: &'static str) -> RunConfig {
-    let mut config = config(&[("context_switch", "1ms")]);
-    config.scenario.policies.queue = queue("mine");
-    config
-        .scenario
+fn switching_to(next_key: &'static str) -> Scenario {
+    let mut scenario = scenario(&[("context_switch", "1ms")]);
+    scenario.policies.queue = queue("mine");
+    scenario
         .script
         .push(Step { at: Time(MICROS_PER_SECOND), input: Input::SetQueue(queue(next_key)) });
-    config
+    scenario
 }
 
 #[test]
@@ -55,19 +54,19 @@ fn policies_with_different_entries_differ() {
 
 #[test]
 fn override_of_another_field_keeps_custom_policies() {
-    let mut config = switching_to("yours");
-    let changed = config.clone().into_overridden(&[("seed", "7")]).unwrap();
-    config.scenario.seed = 7;
-    assert_eq!(changed, config);
+    let mut scenario = switching_to("yours");
+    let changed = scenario.clone().into_overridden(&[("seed", "7")]).unwrap();
+    scenario.seed = 7;
+    assert_eq!(changed, scenario);
 }
 
 #[test]
 fn custom_policy_of_one_class_survives_an_override_but_gets_no_link() {
-    let mut config = config(&[]);
-    config.edit_source(0, |_, added| added.queue = Some(queue("mine")));
-    let changed = config.clone().into_overridden(&[("workload.0.threads", "2")]).unwrap();
-    assert_eq!(changed.additions.source(0).queue, config.additions.source(0).queue);
-    let error = RunLink::from_config(config).try_encode().unwrap_err().to_string();
+    let mut scenario = scenario(&[]);
+    scenario.workload[0].queue = Some(queue("mine"));
+    let changed = scenario.clone().into_overridden(&[("workload.0.threads", "2")]).unwrap();
+    assert_eq!(changed.workload[0].queue, scenario.workload[0].queue);
+    let error = RunLink::from_scenario(scenario).try_encode().unwrap_err().to_string();
     assert!(error.contains("mine"), "{error}");
 }
 
@@ -80,13 +79,13 @@ fn override_refuses_two_entries_with_one_key() {
 #[test]
 fn override_does_not_make_a_key_known_elsewhere() {
     switching_to("yours").into_overridden(&[("seed", "7")]).unwrap();
-    let error = RunConfig::parse("{version: 1, nodes: [{}], policies: {queue: mine}}").unwrap_err();
+    let error = Scenario::parse("{version: 1, nodes: [{}], policies: {queue: mine}}").unwrap_err();
     assert!(error.message.starts_with("there is no queue policy \"mine\""), "{error}");
 }
 
 #[test]
 fn share_link_refuses_a_custom_policy_among_the_inputs() {
-    let mut session = Session::from_config(config(&[])).unwrap();
+    let mut session = Session::new(scenario(&[])).unwrap();
     session.apply_input(Input::SetQueue(queue("mine"))).unwrap();
     let error = RunLink::from_session(&session).try_encode().unwrap_err();
     assert!(error.0.contains("\"mine\" is custom Rust code"), "{error}");
@@ -94,22 +93,22 @@ fn share_link_refuses_a_custom_policy_among_the_inputs() {
 
 #[test]
 fn file_accepts_built_in_policies() {
-    assert_eq!(config(&[]).try_to_yaml(), Ok(config(&[]).to_yaml()));
+    assert_eq!(scenario(&[]).try_to_yaml(), Ok(scenario(&[]).to_yaml()));
 }
 
 #[test]
 fn summary_names_the_policy_with_its_parameters() {
-    let config = switching_to("yours");
-    let run = run(&config);
+    let scenario = switching_to("yours");
+    let run = run(&scenario);
     let view = run.world.view();
-    let report = Report::new(&config.scenario, &view, &run.world, run.fingerprint);
-    let text = summary::text(&config.scenario, &view, &report);
+    let report = Report::new(&scenario, &view, &run.world, run.fingerprint);
+    let text = summary::text(&scenario, &view, &report);
     assert!(text.contains("queue yours (target 2)"), "{text}");
 }
 
 #[test]
 fn race_drops_a_step_that_would_replace_the_compared_policy() {
-    let base = config(&[("script", "[{at: 1s, set_queue: lpt}]")]);
+    let base = scenario(&[("script", "[{at: 1s, set_queue: lpt}]")]);
     let mine = Policies { queue: queue("mine"), ..Policies::default() };
     // A race runs one scenario under several sets of policies, called lanes.
     let mut race =
@@ -124,6 +123,6 @@ fn race_names_the_lane_whose_policies_do_not_fit() {
     let placement = custom::<Place>("mine", |values| Probe::boxed(values), 0);
     let early = Policies { place: placement, ..Policies::default() };
     let lanes = [("default", Policies::default()), ("early binding", early)];
-    let refused = Race::from_policies(&config(&[]), &lanes, 1).err().unwrap();
+    let refused = Race::from_policies(&scenario(&[]), &lanes, 1).err().unwrap();
     assert_eq!(refused.lane, "early binding");
 }

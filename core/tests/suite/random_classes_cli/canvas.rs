@@ -6,14 +6,14 @@ use crate::lms_exports_cli::{
     completion_code_for, csv_file, folder_with_files, run_in_folder, zip_archive,
 };
 use std::collections::BTreeMap;
-use switchyard::class::GradedClass;
 use switchyard::clock::Time;
 use switchyard::exercise::Assignment;
-use switchyard::link::{self, RunLink};
-use switchyard::markup::Lang;
 use switchyard::rng::Rng;
 use switchyard::scenario::{Step, from_text};
 use switchyard::script::Script;
+use switchyard_api::class::GradedClass;
+use switchyard_api::link::{self, RunLink};
+use switchyard_api::markup::Lang;
 use switchyard_support::scope::quick_or_full;
 
 /// Students' names as Canvas sorts them. There are few, so that a class has namesakes.
@@ -102,8 +102,8 @@ fn every_student_keeps_a_row_and_a_right_script_never_gets_0() {
     switchyard::script::install();
     let assignment = Assignment::builtin("write-shortest").unwrap();
     let answer = |text: &str| {
-        let config = assignment.coding().unwrap().config(&Script::new(text), 1);
-        Answer { text: text.to_owned(), link: url(&RunLink::from_config(config).encode()) }
+        let scenario = assignment.coding().unwrap().scenario(&Script::new(text), 1);
+        Answer { text: text.to_owned(), link: url(&RunLink::from_scenario(scenario).encode()) }
     };
 
     check_layouts(&Exercise {

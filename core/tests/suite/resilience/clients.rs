@@ -4,10 +4,10 @@ use super::{builtin_scenario, final_metrics, parse_scenario, resilience_events, 
 use switchyard::causality::{Origin, chain};
 use switchyard::clock::Time;
 use switchyard::failure::Failure;
-use switchyard::race::{self, Race};
 use switchyard::scenario::Scenario;
 use switchyard::session::Session;
 use switchyard::trace::{EventKind, ResilienceEvent};
+use switchyard_api::race::{self, Race};
 
 /// Returns a scenario in which `requests` requests of 100 ms each arrive at one worker
 /// simultaneously.
@@ -168,7 +168,7 @@ fn the_lanes_of_every_built_in_scenario_race() {
     for scenario in with_lanes.map(|(key, _)| builtin_scenario(key, &[("until", "8s")])) {
         let settings: Vec<_> =
             scenario.lanes.iter().map(|lane| race::parse_setting(lane).unwrap()).collect();
-        let mut race = Race::new(&scenario, &settings, 1).unwrap();
+        let mut race = Race::from_config(&scenario, &settings, 1).unwrap();
         while !race.advance(10_000).unwrap() {}
         let text = switchyard::export::race::text(&scenario, &race.table());
         assert_eq!(text.contains("goodput"), scenario.has_clients(), "{text}");

@@ -5,8 +5,8 @@
 
 use super::{builtin_scenario, final_metrics, parse_scenario, solve_case};
 use serde_json::json;
-use switchyard::race;
 use switchyard::scenario::Scenario;
+use switchyard_api::race;
 use switchyard_support::Edited as _;
 use switchyard_support::scope::quick_or_full;
 

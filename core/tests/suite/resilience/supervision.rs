@@ -1,8 +1,8 @@
 //! Tests of self-healing rules, alarms and standby nodes in complete simulations.
 
 use super::{builtin_scenario, final_metrics, parse_scenario, resilience_events, run_with_trace};
-use switchyard::export::alert_rules;
 use switchyard::trace::{EventKind, ResilienceEvent};
+use switchyard_api::export::alert_rules;
 
 #[test]
 fn each_healing_rule_improves_its_scenario() {

@@ -6,7 +6,7 @@ use serde_json::Value;
 use std::fs;
 use std::os::unix::fs::PermissionsExt as _;
 use std::process::Command;
-use switchyard::lab::external::Checker;
+use switchyard_laboratory::external::Checker;
 use switchyard_own_raft::{Rule, SharedRaft, Stage, Verdict};
 
 pub const STARTER: &str = include_str!("../../../../static/own-raft/raft.js");

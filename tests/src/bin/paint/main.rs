@@ -19,11 +19,11 @@ use anyhow::{Context, Result, ensure};
 use serde::Deserialize;
 use serde_json::json;
 use std::time::Duration;
-use switchyard::builtin;
 use switchyard::clock::Time;
-use switchyard::link;
 use switchyard::scenario::Scenario;
 use switchyard::session::Session;
+use switchyard_api::builtin;
+use switchyard_api::link;
 use switchyard_tests::harness::{self, Page, with_page};
 use tokio::time::sleep;
 

@@ -6,7 +6,7 @@ use crate::{LAPTOP_WINDOW, report_times};
 use anyhow::{Context, Result, ensure};
 use std::time::Duration;
 use switchyard::clock::Time;
-use switchyard::{builtin, cost, link};
+use switchyard_api::{builtin, cost, link};
 use tokio::time::sleep;
 
 /// The longest that a task may take during play, in milliseconds.
@@ -23,7 +23,7 @@ const WATCH_TASKS: &str = "window.longestTask = 0;
 /// Runs the measurements and returns whether all targets are met.
 pub async fn measure_longest_tasks() -> Result<bool> {
     let busy = builtin::scenario("playground").context("the scenario is built in")?;
-    let large = cost::scale_to_workers(&busy, 1_000);
+    let large = cost::scale_to_workers(busy.clone(), 1_000);
     // The first election is over at this time.
     let [busy, large] = [busy, large]
         .map(|scenario| format!("#{}", link::encode(&scenario, &[], Time(2_000_000), None)));

@@ -61,7 +61,7 @@ fn check(combination: &Combination) -> Result<Vec<&'static str>, Breach> {
 
 fn check_laws(combination: &Combination) -> Result<Vec<&'static str>, Breach> {
     let breach = |law: &str, message| Breach { law: law.to_owned(), message };
-    let [run, equivalent_run] = combination.configs.each_ref().map(Run::new);
+    let [run, equivalent_run] = combination.scenarios.each_ref().map(Run::new);
     let mut goals: Vec<_> = combination.names().collect();
     for (name, law) in accounts::LAWS {
         if combination.is_subject_to(name) && law(&run).map_err(|error| breach(name, error))? {
@@ -95,6 +95,6 @@ fn describe(law: &str, seeds: &[u64]) -> String {
         let names: Vec<_> = combination.names().collect();
         Some(format!("seed {} {names:?}: {}", combination.seed, check(combination).err()?.message))
     }));
-    lines.push(shrunk[0].configs[0].to_yaml());
+    lines.push(shrunk[0].scenarios[0].to_yaml());
     lines.join("\n")
 }

@@ -5,10 +5,10 @@ use super::{Law, Verdict, check_at_most, check_close, parse_with_overrides};
 use crate::soak::{one_of, random_policy_key};
 use switchyard::balance::Balance;
 use switchyard::clock::Time;
-use switchyard::expect::{measured_value, metric_value};
 use switchyard::rng::Rng;
 use switchyard::view::View;
 use switchyard::world::World;
+use switchyard_api::expect::{measured_value, metric_value};
 
 /// The relations (laws), each with its name and its check. A check's `Verdict` tells whether the
 /// law applied, or describes the violation.
@@ -117,9 +117,9 @@ impl Tiers {
             .filter(|map| !map.is_empty())
             .map(|map| switchyard::scenario::from_text(map));
         let maps: Vec<_> = maps.collect::<Result<_, _>>().expect("overrides are maps");
-        let config = parse_with_overrides(&self.text, &maps)
+        let scenario = parse_with_overrides(&self.text, &maps)
             .unwrap_or_else(|error| panic!("{error}\n{}", self.text));
-        let mut world = World::from_config(&config).expect("the scenario was validated");
+        let mut world = World::new(&scenario).expect("the scenario was validated");
         assert!(world.run_with_step_limit(Time::NEVER, 5_000_000, &mut ()), "the run does not end");
         let view = world.view();
         (world, view)

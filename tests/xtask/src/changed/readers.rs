@@ -83,7 +83,7 @@ pub const EXTRA_READERS: &[Row] = &[
     (&["static/manual/en/prometheus.md"], &["core/tests/suite/metrics_cli.rs"]),
     (&["static/manual/nodes"], &["core", "tests/e2e/serve_command.rs"]),
     (&["static/manual/pictures"], &["tests/e2e/screenshots.rs"]),
-    (&["static/manual/scenarios"], &["core/tests/suite/added_scenario_keys.rs"]),
+    (&["static/manual/scenarios"], &["core/tests/suite/scenario_keys.rs"]),
     // The site has copies of files in these folders.
     (&["core/examples"], BOOK_TESTS),
     (&["web/programs/module"], &["web/bundle", BROWSER_TESTS, PAGE_TESTS]),
@@ -92,10 +92,7 @@ pub const EXTRA_READERS: &[Row] = &[
     // Nor can it tell this one from the top README.
     (&["core/README.md"], &[MANUAL_EXAMPLES]),
     // These fixtures are shared.
-    (
-        &["core/readers/import/tests/foreign", "core/simulator/session/tests/added-keys.yaml"],
-        &["core"],
-    ),
+    (&["core/readers/import/tests/foreign"], &["core"]),
     (&["core/readers/import/tests/foreign", "core/tests/tables.xlsx"], &["tests/e2e/files.rs"]),
     (&["core/tests/tier-keys.yaml"], &["tests/e2e/module.rs"]),
     (

@@ -24,7 +24,7 @@ fn is_self_contained(text: &str) -> bool {
 fn headlines_are_unique_short_and_self_contained() {
     for (lang, max_chars, full_stop) in [(Lang::En, 112, '.'), (Lang::Zh, 70, '。')] {
         let mut seen = Vec::new();
-        for (key, _) in ALL_TITLES {
+        for (key, _) in TITLES {
             let headline = scenario_headline(lang, key)
                 .unwrap_or_else(|| panic!("{key} has none in {lang:?}"));
             assert!(headline.chars().count() <= max_chars, "{key}: {headline}");
@@ -39,8 +39,8 @@ fn headlines_are_unique_short_and_self_contained() {
 
 #[test]
 fn summaries_are_self_contained() {
-    for (key, _) in ALL_TITLES {
-        let english = builtin::config(key).unwrap().scenario.summary;
+    for (key, _) in TITLES {
+        let english = builtin::scenario(key).unwrap().summary;
         for summary in
             [Lang::En, Lang::Zh].map(|lang| scenario_summary(lang, key).unwrap_or(&english))
         {
@@ -51,7 +51,7 @@ fn summaries_are_self_contained() {
 
 #[test]
 fn every_built_in_scenario_has_an_entry() {
-    for (key, _) in ALL_TITLES {
+    for (key, _) in TITLES {
         let (_, entry) = find_entry(key).unwrap_or_else(|| panic!("{key} has no entry"));
         assert_eq!(scenario_title(Lang::Zh, key), Some(entry.title_zh));
     }

@@ -5,9 +5,9 @@ mod raft;
 
 use crate::worker_scope::{listen, post};
 use js_sys::{Array, Uint8Array};
-use switchyard::clock::Time;
-use switchyard::race::{self, Curves, Setting};
-use switchyard::scenario::{RunConfig, from_text};
+use switchyard_api::clock::Time;
+use switchyard_api::race::{self, Curves, Setting};
+use switchyard_api::scenario::{Scenario, from_text};
 use switchyard_text::with_language;
 use switchyard_view::frame::Confirmation;
 use switchyard_view::library;
@@ -66,19 +66,15 @@ async fn answer(message: Array) {
 
 fn run_job(job: WorkerJob) -> Result<WorkerMessage, String> {
     match job {
-        WorkerJob::Sweep { scenario, additions, settings, rhos, seeds, language } => {
-            let config = RunConfig::new(*scenario, additions);
-            with_language(language, || sweep(&config, &settings, rhos, seeds))
+        WorkerJob::Sweep { scenario, settings, rhos, seeds, language } => {
+            with_language(language, || sweep(&scenario, &settings, rhos, seeds))
                 .map(WorkerMessage::Done)
         }
         // One run of a search for the smallest count (of nodes, for example) that meets a goal.
-        WorkerJob::Trial(scenario, additions, plan, trial, language) => {
-            let config = RunConfig::new(*scenario, additions);
-            Ok(WorkerMessage::Tried(trial, with_language(language, || plan.run(config, trial))))
+        WorkerJob::Trial(scenario, plan, trial, language) => {
+            Ok(WorkerMessage::Tried(trial, with_language(language, || plan.run(*scenario, trial))))
         }
-        WorkerJob::Confirm(scenario, additions) => {
-            Ok(WorkerMessage::Confirmed(Confirmation::all(&RunConfig::new(*scenario, additions))))
-        }
+        WorkerJob::Confirm(scenario) => Ok(WorkerMessage::Confirmed(Confirmation::all(&scenario))),
         WorkerJob::Write(request) => request.render().map(WorkerMessage::Written),
         WorkerJob::Frames { request, times_us: times } => {
             for frame in request.frames(times.into_iter().map(Time).collect())? {
@@ -92,12 +88,12 @@ fn run_job(job: WorkerJob) -> Result<WorkerMessage, String> {
 /// Runs each of the policy `settings` at each load level (ρ) in `rhos`, and posts the progress
 /// periodically.
 fn sweep(
-    config: &RunConfig,
+    scenario: &Scenario,
     settings: &[Setting],
     rhos: Vec<f64>,
     seeds: u32,
 ) -> Result<Curves, String> {
-    let sweep = race::Sweep::from_config(config, settings, rhos, seeds);
+    let sweep = race::Sweep::new(scenario, settings, rhos, seeds);
     let mut sweep = sweep.map_err(|error| error.to_string())?;
     let mut last_report_ms = js_sys::Date::now();
     while !sweep.advance(STEPS_PER_BATCH).map_err(|error| error.to_string())? {

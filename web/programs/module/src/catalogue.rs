@@ -103,10 +103,10 @@ pub fn scenarios() -> Result<JsValue, JsException> {
     // The call is recorded so that a panic report can name it.
     record_call_for_panic_report("scenarios".to_owned())?;
     let entry = |(key, _): &(&'static str, &str)| {
-        let scenario = builtin::config(key).unwrap_or_default().scenario;
+        let scenario = builtin::scenario(key).unwrap_or_default();
         BuiltinScenario { key, title: scenario.title, summary: scenario.summary }
     };
-    to_js(&builtin::ALL_SCENARIOS.iter().map(entry).collect::<Vec<_>>())
+    to_js(&builtin::SCENARIOS.iter().map(entry).collect::<Vec<_>>())
 }
 
 /// Returns every policy with its parameters and its source in the literature.

@@ -16,7 +16,7 @@ use switchyard_api::clock::Time;
 use switchyard_api::hint::{spelling_hint, truncate_for_message};
 use switchyard_api::link;
 use switchyard_api::link::RunLink;
-use switchyard_api::scenario::{Input, RunConfig, ScenarioError, from_text, override_pairs};
+use switchyard_api::scenario::{Input, Scenario, ScenarioError, from_text, override_pairs};
 use switchyard_api::session::Session;
 use wasm_bindgen::closure::Closure;
 use wasm_bindgen::{JsCast as _, JsValue};
@@ -200,14 +200,13 @@ fn keep_position_if_text(error: ScenarioError, is_text: bool) -> ScenarioError {
 ///
 /// # Errors
 /// Returns an error if `argument` is not a valid input.
-pub fn parse_input(argument: &JsValue, config: &RunConfig) -> Result<Input, JsException> {
+pub fn parse_input(argument: &JsValue, scenario: &Scenario) -> Result<Input, JsException> {
     let (text, is_text) = argument_text(argument, "an input such as \"crash: w1\"")?;
     let mut infinite = InfiniteFields::default();
     let text = if is_text { text } else { infinite.take_from_json(&text) };
 
-    let input =
-        Input::parse_action(&text).map_err(|error| keep_position_if_text(error, is_text))?;
-    infinite.check(config)?;
+    let input = from_text::<Input>(&text).map_err(|error| keep_position_if_text(error, is_text))?;
+    infinite.check(scenario)?;
     Ok(input)
 }
 
@@ -216,7 +215,7 @@ pub fn parse_input(argument: &JsValue, config: &RunConfig) -> Result<Input, JsEx
 ///
 /// # Errors
 /// Returns an error for the first problem in the scenario.
-pub fn parse_scenario(argument: &JsValue, options: &Options) -> Result<RunConfig, JsException> {
+pub fn parse_scenario(argument: &JsValue, options: &Options) -> Result<Scenario, JsException> {
     let (text, is_text) = argument_text(argument, "a scenario")?;
     let mut infinite = InfiniteFields::default();
     let text = if is_text { text } else { infinite.take_from_json(&text) };
@@ -236,17 +235,17 @@ pub fn parse_scenario(argument: &JsValue, options: &Options) -> Result<RunConfig
     overrides.extend(options.until.map(|until| ("until".to_owned(), until.to_string())));
     overrides.extend(options.seed.map(|seed| ("seed".to_owned(), seed.to_string())));
     let overrides = override_pairs(&overrides);
-    let config = if is_text && link::is_link(&text) {
-        let config = RunLink::decode(&text)?.to_config();
-        if overrides.is_empty() { config } else { config.into_overridden(&overrides)? }
+    let scenario = if is_text && link::is_link(&text) {
+        let scenario = RunLink::decode(&text)?.to_scenario();
+        if overrides.is_empty() { scenario } else { scenario.into_overridden(&overrides)? }
     } else {
         let text = if is_text { builtin_text(&text)?.unwrap_or(&text) } else { &text };
-        RunConfig::parse_with(text, &overrides)
+        Scenario::parse_with(text, &overrides)
             .map_err(|error| keep_position_if_text(error, is_text))?
     };
-    infinite.check(&config)?;
-    check_and_record_seed(config.scenario.seed)?;
-    Ok(config)
+    infinite.check(&scenario)?;
+    check_and_record_seed(scenario.seed)?;
+    Ok(scenario)
 }
 
 /// Records `seed` for panic reports, or rejects it if JavaScript cannot represent it exactly.
@@ -279,11 +278,11 @@ pub fn open_session(
     match argument.as_string().filter(|text| has_no_overrides && link::is_link(text)) {
         Some(text) => {
             let shared = RunLink::decode(&text)?;
-            check_and_record_seed(shared.link.scenario.seed)?;
+            check_and_record_seed(shared.scenario.seed)?;
             let (session, divergence) = shared.open_within(EVENTS_DEFAULT * STEPS_PER_EVENT)?;
             Ok((session, divergence.map(|divergence| divergence.to_string())))
         }
-        None => Ok((Session::from_config(parse_scenario(argument, options)?)?, None)),
+        None => Ok((Session::new(parse_scenario(argument, options)?)?, None)),
     }
 }
 
@@ -292,11 +291,11 @@ pub fn open_session(
 fn builtin_text(text: &str) -> Result<Option<&'static str>, JsException> {
     let looks_like_name =
         !text.is_empty() && text.bytes().all(|byte| byte.is_ascii_alphanumeric() || byte == b'-');
-    let found = builtin::ALL_SCENARIOS.iter().find(|(key, _)| *key == text).map(|(_, text)| *text);
+    let found = builtin::SCENARIOS.iter().find(|(key, _)| *key == text).map(|(_, text)| *text);
     if found.is_some() || !looks_like_name {
         return Ok(found);
     }
-    let keys: Vec<_> = builtin::ALL_SCENARIOS.iter().map(|(key, _)| *key).collect();
+    let keys: Vec<_> = builtin::SCENARIOS.iter().map(|(key, _)| *key).collect();
     let message = format!(
         "there is no built-in scenario {:?}{}",
         truncate_for_message(text),

@@ -9,7 +9,7 @@ use std::collections::BTreeMap;
 use switchyard_api::clock::Time;
 use switchyard_api::export::Report;
 use switchyard_api::progress::Progress;
-use switchyard_api::scenario::{Note, RunConfig};
+use switchyard_api::scenario::{Note, Scenario};
 use switchyard_api::spans::SpanError;
 use switchyard_api::trace::Fingerprint;
 use switchyard_api::view::{LayerView, View};
@@ -59,7 +59,7 @@ pub fn declare_types(out: &mut crate::typescript::Declarations) {
 /// Returns the `Outcome` for the current state of `world` as a JavaScript object. `fingerprint` is
 /// the hash of the events so far, and `set_paths` are the paths that the option `set` has replaced.
 pub fn outcome_to_js(
-    config: &RunConfig,
+    scenario: &Scenario,
     set_paths: &[String],
     view: &View,
     world: &World,
@@ -67,10 +67,10 @@ pub fn outcome_to_js(
 ) -> Result<JsValue, JsException> {
     // Fails if an error in a scripted policy has stopped the run.
     world.check_scripts()?;
-    let report = Report::new(&config.scenario, view, world, fingerprint);
+    let report = Report::new(&scenario, view, world, fingerprint);
     let progress = world.progress();
     let overrides: Vec<_> = set_paths.iter().map(|path| (path.as_str(), "")).collect();
-    let notes = world.append_run_notes(config.notes_after_overrides(&overrides));
+    let notes = world.append_run_notes(scenario.notes_after_overrides(&overrides));
     to_js(&Outcome {
         over: view.over,
         met: view.over && report.meets_expectations(),
@@ -103,8 +103,8 @@ pub fn run(
     record_call_for_panic_report("run".to_owned())?;
     let RunOptions { seed, until, set, max_events } = parse_options(&given)?;
     let set_paths: Vec<_> = set.keys().cloned().collect();
-    let config = convert::parse_scenario(&scenario, &Options { seed, until, set })?;
-    let mut world = World::from_config(&config)?;
+    let parsed = convert::parse_scenario(&scenario, &Options { seed, until, set })?;
+    let mut world = World::new(&parsed)?;
     let mut fingerprint = Fingerprint::default();
     let events_before = 0;
     let has_ended = Limits { max_events }.run_within(events_before, |steps| {
@@ -115,7 +115,7 @@ pub fn run(
         return Err(JsException::invalid_argument(TOO_LONG));
     }
 
-    outcome_to_js(&config, &set_paths, &world.view(), &world, fingerprint)
+    outcome_to_js(&parsed, &set_paths, &world.view(), &world, fingerprint)
 }
 
 /// Replays a scenario to show how one request spent its time.
@@ -145,9 +145,9 @@ pub fn request_spans(
     let to_exception = |error: SpanError| JsException::invalid_argument(&error.to_string());
     let choice = request.as_string().unwrap_or_default().parse().map_err(to_exception)?;
     let RunOptions { seed, until, set, max_events } = parse_options(&given)?;
-    let config = convert::parse_scenario(&scenario, &Options { seed, until, set })?;
+    let parsed = convert::parse_scenario(&scenario, &Options { seed, until, set })?;
 
-    let mut replay = SpanReplay::new(World::from_config(&config)?, choice).map_err(to_exception)?;
+    let mut replay = SpanReplay::new(World::new(&parsed)?, choice).map_err(to_exception)?;
     let limits = Limits { max_events };
     if !limits.run_within(0, |steps| (replay.advance(steps), replay.world().next_seq().0)) {
         return Err(JsException::invalid_argument(TOO_LONG));

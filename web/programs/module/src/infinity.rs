@@ -2,8 +2,8 @@
 //! `null`, which is right only where a missing value means "no limit".
 
 use serde_json::Value;
-use switchyard_api::scenario::model::{ArrivalProcess, Model, SourceModel};
-use switchyard_api::scenario::{Arrivals, Input, RunConfig, ScenarioError};
+use switchyard_api::scenario::model::{Model, SourceModel};
+use switchyard_api::scenario::{Arrivals, Input, Scenario, ScenarioError};
 
 /// The text that stands for `Infinity` in JSON until its path has been noted.
 pub const PLACEHOLDER: &str = "<Infinity>";
@@ -58,9 +58,9 @@ impl InfiniteFields {
     ///
     /// # Errors
     /// Returns an error for the first field that has a finite default or inherits a value.
-    pub fn check(&self, config: &RunConfig) -> Result<(), ScenarioError> {
+    pub fn check(&self, scenario: &Scenario) -> Result<(), ScenarioError> {
         for (path, class) in &self.fields {
-            if !is_unlimited(config, path, class.as_deref()) {
+            if !is_unlimited(scenario, path, class.as_deref()) {
                 let message = "Infinity cannot replace the default or inherited value: expected a \
                                finite value";
                 return Err(ScenarioError {
@@ -75,12 +75,11 @@ impl InfiniteFields {
 
 /// Returns whether the field at `path` has no limit when it is missing. `class` is the class that a
 /// call or a submitted task names.
-fn is_unlimited(config: &RunConfig, path: &str, class: Option<&str>) -> bool {
-    let model = Model::new(config);
-    let policies = &config.scenario.policies;
+fn is_unlimited(scenario: &Scenario, path: &str, class: Option<&str>) -> bool {
+    let model = Model::new(scenario);
+    let policies = &scenario.policies;
     let keys: Vec<_> = path.split('.').collect();
-    let mut named =
-        model.sources().filter(|source| class.is_none_or(|name| name == source.class()));
+    let mut named = model.sources().filter(|source| class.is_none_or(|name| name == &source.class));
     let source = keys
         .get(1)
         .and_then(|index| index.parse::<usize>().ok())
@@ -88,15 +87,15 @@ fn is_unlimited(config: &RunConfig, path: &str, class: Option<&str>) -> bool {
 
     match (keys.as_slice(), source) {
         (["workload", _, "timeout"], Some(source)) => {
-            !has_client_timeout(config) || has_only_messages(&model, source)
+            !has_client_timeout(scenario) || has_only_messages(&model, source)
         }
         (["workload", _, "queue_limit"], Some(source)) => {
             source.tier().queue_limit.or(policies.queue_limit).is_none()
         }
         (["workload", _, "pool"], Some(source)) => source.tier().pool.is_none(),
-        (["workload", _, "tasks", _, "deadline"], Some(source)) => source.deadline().is_none(),
+        (["workload", _, "tasks", _, "deadline"], Some(source)) => source.deadline.is_none(),
         (["workload", .., "period"], Some(source)) => !has_period(source),
-        ([.., "submit", "deadline"], _) => named.all(|source| source.deadline().is_none()),
+        ([.., "submit", "deadline"], _) => named.all(|source| source.deadline.is_none()),
         ([.., "submit", "period"], _) => !named.any(has_period),
         ([.., "connections"], _) => named.all(|source| source.tier().pool.is_none()),
         ([.., "limits", _] | [.., "timeout" | "deadline" | "queue_limit"], _) => true,
@@ -106,8 +105,7 @@ fn is_unlimited(config: &RunConfig, path: &str, class: Option<&str>) -> bool {
 }
 
 /// Returns whether `policies.client` has a timeout, from the start or after a step of the script.
-fn has_client_timeout(config: &RunConfig) -> bool {
-    let scenario = &config.scenario;
+fn has_client_timeout(scenario: &Scenario) -> bool {
     let later_clients = scenario.script.iter().filter_map(|step| match &step.input {
         Input::SetClient(client) => Some(client),
         _ => None,
@@ -117,18 +115,18 @@ fn has_client_timeout(config: &RunConfig) -> bool {
 
 /// Returns whether the tasks of `source` inherit a period.
 fn has_period(source: SourceModel<'_>) -> bool {
-    source.period().is_some()
-        || matches!(source.arrivals(), Some(ArrivalProcess::Basic(Arrivals::Deterministic { .. })))
+    source.period.is_some()
+        || matches!(source.arrivals.as_ref(), Some(Arrivals::Deterministic { .. }))
 }
 
 /// Returns whether all requests of `source` are messages, which inherit no timeout.
 fn has_only_messages(model: &Model<'_>, source: SourceModel<'_>) -> bool {
     let mut calls = model.sources().flat_map(|caller| caller.calls());
     source.tier().has_shared_queue
-        && source.arrivals().is_none()
-        && source.think().is_none()
-        && source.tasks().is_empty()
-        && calls.all(|call| call.is_async || call.class != source.class())
+        && source.arrivals.is_none()
+        && source.think.is_none()
+        && source.tasks.is_empty()
+        && calls.all(|call| call.is_async || call.class != source.class)
 }
 
 #[cfg(test)]
@@ -148,7 +146,7 @@ mod tests {
     fn refused_path_in(text: &str) -> Option<String> {
         let mut fields = InfiniteFields::default();
         let text = fields.take_from_json(&text.replace("INF", "\"<Infinity>\""));
-        fields.check(&RunConfig::parse_with(&text, &[]).unwrap()).err().map(|error| error.path)
+        fields.check(&Scenario::parse_with(&text, &[]).unwrap()).err().map(|error| error.path)
     }
 
     #[test]

@@ -204,7 +204,7 @@ impl Session {
         )]
         what: JsValue,
     ) -> Result<Array, JsException> {
-        let input = parse_input(&what, self.inner.config())?;
+        let input = parse_input(&what, self.inner.scenario())?;
         record_call_for_panic_report(format!("act {input:?} at {}", self.inner.now()))?;
         let first = self.inner.apply_input(input)?;
         self.events_between(first.0, self.event_count())
@@ -250,7 +250,7 @@ impl Session {
         let view = self.inner.view();
         let fingerprint = self.inner.fingerprint();
         outcome_to_js(
-            &self.inner.to_config(),
+            &self.inner.to_scenario(),
             &self.set_paths,
             &view,
             self.inner.world(),
@@ -301,13 +301,13 @@ impl Session {
     #[wasm_bindgen(unchecked_return_type = "Scenario")]
     pub fn scenario(&self) -> Result<JsValue, JsException> {
         record_call_for_panic_report("scenario".to_owned())?;
-        to_js(&self.inner.to_config())
+        to_js(&self.inner.to_scenario())
     }
 
     /// Returns the result of `scenario()` as human-readable YAML.
     pub fn yaml(&self) -> Result<String, JsException> {
         record_call_for_panic_report("yaml".to_owned())?;
-        Ok(self.inner.to_config().to_yaml())
+        Ok(self.inner.to_scenario().to_yaml())
     }
 
     /// Returns this branch's manual inputs, in order.

@@ -14,7 +14,7 @@ use std::collections::BTreeMap;
 use switchyard_api::causality::Chain;
 use switchyard_api::consensus::VIEW_LOG_TERMS_MAX;
 use switchyard_api::export::ndjson::Line;
-use switchyard_api::scenario::{Input, RunConfig, Step};
+use switchyard_api::scenario::{Input, Scenario, Step};
 use switchyard_api::trace::RECORDED_CANDIDATES_MAX;
 use switchyard_api::view::{
     FunnelView, LATENCY_BUCKETS, MAX_ITEMS_SHOWN, SERIES_BUCKETS, Span, TaskDetail, View,
@@ -341,7 +341,7 @@ fn assert_up_to_date(path: &str, generated: &str) {
 #[test]
 fn typescript_declarations_are_up_to_date() {
     let mut declarations = Declarations::new();
-    declarations.declare_input::<RunConfig>();
+    declarations.declare_input::<Scenario>();
     declarations.declare_input::<Input>();
     declarations.declare_input::<Step>();
     declarations.declare_input::<Options>();

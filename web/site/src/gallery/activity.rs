@@ -4,7 +4,7 @@
 use crate::book::{language_folder, read_static};
 use anyhow::{Context as _, Error, Result};
 use serde_json::{Value, json};
-use switchyard_api::builtin::ALL_TITLES;
+use switchyard_api::builtin::TITLES;
 use switchyard_api::exercise::{BRIEFS, ExerciseFile, beat};
 use switchyard_view::beat::rival_name;
 use switchyard_view::story::{self, OPENING_STORY, SCHEDULING_STORY, Story};
@@ -270,7 +270,7 @@ fn story_subject(key: &str, lang: Lang) -> &'static str {
         OPENING_STORY => "consensus, election, leader election, 共识, 选举",
         SCHEDULING_STORY => "load balancing, round robin, 调度, 负载均衡, 轮询",
         _ => {
-            let scenario = ALL_TITLES.iter().find(|(scenario, _)| *scenario == key);
+            let scenario = TITLES.iter().find(|(scenario, _)| *scenario == key);
             scenario.map_or("", |(_, title)| scenario_title(lang, key).unwrap_or(title))
         }
     }

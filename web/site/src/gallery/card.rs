@@ -7,7 +7,7 @@ use super::thumbnail;
 use crate::learn::element::escape_xml;
 use anyhow::{Context as _, Result};
 use serde_json::{Value, json};
-use switchyard_api::builtin::{self, ALL_TITLES};
+use switchyard_api::builtin::{self, TITLES};
 use switchyard_laboratory::{self as laboratory, Builtin, builtins};
 use switchyard_navigation::SiteSection;
 use switchyard_view::text::{Lang, Text, scenario_headline, scenario_summary, scenario_title};
@@ -93,7 +93,7 @@ impl Topic {
 
     fn of_scenarios(label: Text, related: &RelatedPages, lang: Lang) -> Result<Self> {
         let mut cards = Vec::new();
-        for (key, _) in ALL_TITLES {
+        for (key, _) in TITLES {
             if topic_of(key) == label {
                 let related = related.for_scenario(key)?;
                 cards.push(Card { related, ..Card::from_scenario(key, lang)? });
@@ -131,7 +131,7 @@ fn anchor(title: &str) -> String {
 impl Card {
     fn from_scenario(key: &'static str, lang: Lang) -> Result<Self> {
         let scenario =
-            builtin::config(key).with_context(|| format!("there is no scenario {key}"))?.scenario;
+            builtin::scenario(key).with_context(|| format!("there is no scenario {key}"))?;
         Ok(Self {
             section: SiteSection::Playground,
             key,

@@ -39,8 +39,8 @@ fn draw_sandbox(subject: Subject, lang: Lang) -> Result<String> {
         Subject::Consensus => (OPENING_KEY, Parts::ALL.without(Parts::RING)),
         Subject::Scheduling => (SCHEDULING_SANDBOX_KEY, Parts::NONE),
     };
-    let config = builtin::config(key).with_context(|| format!("there is no scenario {key}"))?;
-    let frame = Player::new(config).map_err(Error::msg)?.frame();
+    let scenario = builtin::scenario(key).with_context(|| format!("there is no scenario {key}"))?;
+    let frame = Player::new(scenario).map_err(Error::msg)?.frame();
 
     let mut canvas = Canvas::new(&frame, lang, STILL_SIZE);
     canvas.interaction.hidden = hidden;

@@ -77,12 +77,12 @@ pub fn topic_name(topic: Text, lang: Lang) -> &'static str {
 #[cfg(test)]
 mod tests {
     use super::*;
-    use switchyard_api::builtin::ALL_TITLES;
+    use switchyard_api::builtin::TITLES;
     use switchyard_view::story::{OPENING_STORY, SCHEDULING_STORY, builtin_keys};
 
     #[test]
     fn every_scenario_is_in_one_group() {
-        for (key, _) in ALL_TITLES {
+        for (key, _) in TITLES {
             let groups = GROUPS.iter().filter(|group| group.topics.contains(&topic_of(key)));
             assert_eq!(groups.count(), 1, "{key}");
         }

@@ -103,9 +103,8 @@ impl RelatedPages {
     /// whose reference page demonstrates this scenario, then the first in the families relevant to
     /// its picture. A default policy counts only if its page demonstrates this scenario.
     fn main_policy(&self, key: &str) -> Result<Option<&PolicyInfo>> {
-        let config = builtin::config(key).context("a built-in scenario")?;
-        let scenario = &config.scenario;
-        let families: &[&str] = match PictureKind::from_model(&Model::new(&config)) {
+        let scenario = builtin::scenario(key).context("a built-in scenario")?;
+        let families: &[&str] = match PictureKind::from_model(&Model::new(&scenario)) {
             PictureKind::Queue => &["predict", "queue"],
             PictureKind::Balance => &["heal", "balance"],
             // Without sharded data, the hash ring shows load balancing.
@@ -196,7 +195,7 @@ mod tests {
     fn every_scenario_is_listed_with_a_page_or_demonstrates_its_policy() {
         let related = RelatedPages::read(Lang::En).unwrap();
         let mut unexplained = Vec::new();
-        for (key, _) in builtin::ALL_TITLES {
+        for (key, _) in builtin::TITLES {
             let is_listed = TABLES.iter().any(|table| find_page(table, key).is_some());
             let demo = related.main_policy(key).unwrap().and_then(PolicyInfo::demo_scenario);
             if !is_listed && demo != Some(key) {
@@ -210,7 +209,7 @@ mod tests {
     fn every_scenario_links_to_pages_that_exist_in_both_languages() {
         for lang in [Lang::En, Lang::Zh] {
             let related = RelatedPages::read(lang).unwrap();
-            for (key, _) in builtin::ALL_TITLES {
+            for (key, _) in builtin::TITLES {
                 assert!(!related.for_scenario(key).unwrap().is_empty(), "{key}");
             }
             assert!(related.lessons.link("gang.html", lang).is_err());
@@ -222,7 +221,7 @@ mod tests {
         for table in TABLES {
             let mut seen = BTreeSet::new();
             for key in table.iter().flat_map(|(_, keys)| *keys) {
-                assert!(builtin::config(key).is_some(), "{key}");
+                assert!(builtin::scenario(key).is_some(), "{key}");
                 assert!(seen.insert(key), "{key}");
             }
         }
@@ -231,7 +230,7 @@ mod tests {
     #[test]
     fn a_scenario_that_a_lesson_runs_links_to_a_lesson() {
         let lessons = Lessons::read(Lang::En).unwrap();
-        for (key, _) in builtin::ALL_TITLES {
+        for (key, _) in builtin::TITLES {
             if lessons.all().any(|lesson| lesson.run_count(key) > 0) {
                 assert!(find_page(LESSONS, key).is_some(), "{key}");
             }

@@ -6,8 +6,8 @@ use crate::{LANGUAGES, book};
 use anyhow::{Context as _, Error, Result};
 use std::path::Path;
 use std::{fs, thread};
-use switchyard_api::builtin::{self, ALL_TITLES};
-use switchyard_api::scenario::RunConfig;
+use switchyard_api::builtin::{self, TITLES};
+use switchyard_api::scenario::Scenario;
 use switchyard_api::scenario::model::Model;
 use switchyard_api::subject::PictureKind;
 use switchyard_diagram::{JudgedRecording, Options, View};
@@ -32,14 +32,14 @@ pub fn file_name(section: SiteSection, key: &str) -> String {
 
 /// Writes all thumbnails into the language folders under `out`, each with the element `style`.
 pub fn write_all(out: &Path, style: &str) -> Result<()> {
-    let scenarios = ALL_TITLES.iter().map(|(key, _)| (SiteSection::Playground, *key));
+    let scenarios = TITLES.iter().map(|(key, _)| (SiteSection::Playground, *key));
     let subjects: Vec<_> = scenarios
         .chain(builtins().map(|builtin| (SiteSection::Laboratory, builtin.name)))
         .collect();
     let write = |&(section, key): &(SiteSection, &str)| {
         let svgs = match section {
             SiteSection::Laboratory => draw_experiment(key),
-            _ => draw_scenario(builtin::config(key).context("a built-in scenario")?),
+            _ => draw_scenario(builtin::scenario(key).context("a built-in scenario")?),
         };
         for ((_, folder), svg) in LANGUAGES.into_iter().zip(svgs.with_context(|| key.to_owned())?) {
             fs::write(
@@ -95,14 +95,14 @@ fn crop(svg: &str, style: &str) -> Option<String> {
     ))
 }
 
-fn draw_scenario(config: RunConfig) -> Result<[String; 2]> {
-    let at = representative_time(&config)?;
-    let width = if PictureKind::from_model(&Model::new(&config)) == PictureKind::Cluster {
+fn draw_scenario(scenario: Scenario) -> Result<[String; 2]> {
+    let at = representative_time(&scenario)?;
+    let width = if PictureKind::from_model(&Model::new(&scenario)) == PictureKind::Cluster {
         CLUSTER_WIDTH
     } else {
         WIDTH
     };
-    let mut player = Player::new(config).map_err(Error::msg)?;
+    let mut player = Player::new(scenario).map_err(Error::msg)?;
     let request = |lang| FigureOptions {
         // The picture for the scenario's topic, or else the whole cluster.
         kind: FigureKind::TopicPicture,
@@ -117,7 +117,7 @@ fn draw_scenario(config: RunConfig) -> Result<[String; 2]> {
 fn draw_experiment(name: &str) -> Result<[String; 2]> {
     let experiment = LabInput::open(name).map_err(Error::msg)?;
     let Some(run) = experiment.recorded_run().map_err(Error::msg)? else {
-        return draw_scenario(RunConfig::parse(&experiment.about().text)?);
+        return draw_scenario(Scenario::parse(&experiment.about().text)?);
     };
     let view = if run.recording.history.is_some() { View::Operations } else { View::Messages };
     let judged =

@@ -75,8 +75,8 @@ pub fn html(lang: Lang) -> Result<String> {
 /// # Errors
 /// Returns an error if the scenario cannot be run.
 pub fn first_frame() -> Result<Frame> {
-    let config = builtin::config(OVERVIEW_KEY).context("a built-in scenario")?;
-    let mut player = Player::new(config).map_err(Error::msg)?;
+    let scenario = builtin::scenario(OVERVIEW_KEY).context("a built-in scenario")?;
+    let mut player = Player::new(scenario).map_err(Error::msg)?;
     player.set_playing(false);
     player.seek(OPENING);
     Ok(player.frame())

@@ -289,7 +289,7 @@ fn render_variant(
 ) -> Result<(String, String)> {
     let at = variant.at;
     let mut session =
-        Session::from_config(runs.config(&variant.run)?).context("the figure's scenario")?;
+        Session::new(runs.scenario(&variant.run)?).context("the figure's scenario")?;
     let playback_url = match element.attribute("from") {
         "" => None,
         from => Some(playback_address(&mut session, parse_time(from)?, at)?),
@@ -325,7 +325,7 @@ fn playback_address(session: &mut Session, from: Time, at: Time) -> Result<Strin
     ensure!(from < at, "a figure plays from a moment before that of its still");
     session.seek(from);
     let mut run_link = link::RunLink::from_session(session);
-    run_link.link.view = run_until_params(
+    run_link.view = run_until_params(
         &format!("time >= {at}"),
         Speed::for_playback_time(at.since(from), PLAYBACK_US),
     );

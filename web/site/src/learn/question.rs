@@ -134,7 +134,7 @@ impl Question {
             Some((metric, sign)) => self.solve_by_comparing(metric, sign, runs, lang)?,
         };
 
-        let base_seed = runs.config(&self.run_spec("")?)?.scenario.seed;
+        let base_seed = runs.scenario(&self.run_spec("")?)?.seed;
         for seed in base_seed + 1..base_seed + SEEDS {
             let reseeded =
                 Self { overrides: format!("{}; seed={seed}", self.overrides), ..self.clone() };
@@ -164,11 +164,11 @@ impl Question {
     /// Runs from the question's time until a choice becomes true. Returns the stopped session and
     /// the condition that was hit.
     fn run_until_a_choice_holds(&self, runs: &RunCache) -> Result<(Session, BreakpointHit)> {
-        let config = runs.config(&self.run_spec("")?)?;
+        let scenario = runs.scenario(&self.run_spec("")?)?;
         let conditions =
-            self.choices.iter().map(|choice| parse_predicate(&choice.condition, &config.scenario));
+            self.choices.iter().map(|choice| parse_predicate(&choice.condition, &scenario));
         let conditions: Vec<_> = conditions.collect::<Result<_>>()?;
-        let mut session = Session::from_config(config)?;
+        let mut session = Session::new(scenario)?;
         session.seek(parse_time(&self.at)?);
         // A choice that already holds would not be a prediction.
         let holds = conditions
@@ -239,7 +239,7 @@ impl Question {
                 format!("time >= {at}")
             };
             let speed = Speed::for_playback_time(at.since(session.now()), PLAYBACK_US);
-            run_link.link.view = run_until_params(&stop_condition, speed);
+            run_link.view = run_until_params(&stop_condition, speed);
         }
         format!("{PLAYGROUND_URL}#{}", run_link.encode())
     }
@@ -258,7 +258,7 @@ impl Question {
             "" => String::new(),
             at => {
                 let at: Time = parse_time(at)?;
-                let mut session = Session::from_config(runs.config(&self.run_spec("")?)?)?;
+                let mut session = Session::new(runs.scenario(&self.run_spec("")?)?)?;
                 session.seek(at);
                 let time_label = format_time(at);
                 let open = UiText::OpenInPlayground.translate(lang);

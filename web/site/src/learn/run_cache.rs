@@ -9,7 +9,7 @@ use switchyard_api::builtin;
 use switchyard_api::clock::{Duration, Time};
 use switchyard_api::expect::{self, ExpectationResult};
 use switchyard_api::predicate::{ExpectationTarget, Predicate};
-use switchyard_api::scenario::{RunConfig, Scenario};
+use switchyard_api::scenario::Scenario;
 use switchyard_api::world::World;
 
 /// A scenario, its overrides and the time up to which it is run.
@@ -65,32 +65,20 @@ impl RunCache {
         Ok(names)
     }
 
-    /// Returns the scenario of `run`, for a page of the policy reference.
-    ///
-    /// # Errors
-    /// Returns an error if [`Self::config`] fails, or the configuration uses newer keys that
-    /// `Scenario` cannot hold.
-    pub fn scenario(&self, run: &RunSpec) -> Result<Scenario> {
-        self.config(run)?
-            .as_scenario()
-            .cloned()
-            .with_context(|| format!("{}: the reference takes no later keys", run.scenario))
-    }
-
     /// Loads the configuration of `run` with its overrides applied.
     ///
     /// # Errors
     /// Returns an error if the scenario does not exist or is invalid with the overrides.
-    pub fn config(&self, run: &RunSpec) -> Result<RunConfig> {
+    pub fn scenario(&self, run: &RunSpec) -> Result<Scenario> {
         let name = &run.scenario;
         let overrides: Vec<_> =
             run.overrides.iter().map(|(path, value)| (path.as_str(), value.as_str())).collect();
         let parse =
-            |text: &str| RunConfig::parse_with(text, &overrides).with_context(|| name.clone());
+            |text: &str| Scenario::parse_with(text, &overrides).with_context(|| name.clone());
         if self.is_local(name) {
             return parse(&fs::read_to_string(self.folder.join(format!("{name}.yaml")))?);
         }
-        match builtin::ALL_SCENARIOS.iter().find(|(key, _)| key == name) {
+        match builtin::SCENARIOS.iter().find(|(key, _)| key == name) {
             Some((_, text)) => parse(text),
             None => bail!(
                 "there is no scenario {name:?}, neither in {} nor built in",
@@ -106,7 +94,7 @@ impl RunCache {
     pub fn with_world<T>(&self, run: &RunSpec, inspect: impl FnOnce(&World) -> T) -> Result<T> {
         if !self.worlds.borrow().contains_key(run) {
             let mut world =
-                World::from_config(&self.config(run)?).with_context(|| run.scenario.clone())?;
+                World::new(&self.scenario(run)?).with_context(|| run.scenario.clone())?;
             world.run(run.at.unwrap_or(Time::NEVER), &mut ());
             self.worlds.borrow_mut().insert(run.clone(), world);
         }
@@ -132,7 +120,7 @@ impl RunCache {
     /// # Errors
     /// Returns an error if the scenario does not exist or has no number or duration at `path`.
     pub fn setting(&self, run: &RunSpec, path: &str) -> Result<f64> {
-        let scenario = serde_json::to_value(self.config(run)?)?;
+        let scenario = serde_json::to_value(self.scenario(run)?)?;
         let value = scenario.pointer(&format!("/{}", path.replace('.', "/")));
         let number = |value: &serde_json::Value| {
             value.as_f64().or_else(|| Some(parse_time(value.as_str()?).ok()?.as_secs_f64()))
@@ -149,7 +137,7 @@ impl RunCache {
     /// Returns an error if the scenario cannot be run.
     pub fn evaluate_claims(&self, name: &str) -> Result<Vec<ExpectationResult>> {
         let run = RunSpec { scenario: name.to_owned(), ..RunSpec::default() };
-        let scenario = self.config(&run)?.scenario;
+        let scenario = self.scenario(&run)?;
         self.with_world(&run, |world| expect::check_expectations(&scenario, &world.view(), world))
     }
 }

@@ -9,7 +9,7 @@ use serde_json::Value;
 use std::collections::BTreeMap;
 use switchyard_api::builtin;
 use switchyard_api::link::RunLink;
-use switchyard_api::scenario::{RunConfig, from_text, to_inline_yaml};
+use switchyard_api::scenario::{Scenario, from_text, to_inline_yaml};
 
 /// Length in bytes up to which a value fits on one line. Among such values, the one from the
 /// shortest scenario is preferred.
@@ -34,14 +34,14 @@ pub struct Example {
 /// # Errors
 /// Returns an error if a scenario cannot be read.
 pub fn best_examples_by_field(runs: &RunCache) -> Result<BTreeMap<String, Example>> {
-    let built_in = builtin::ALL_SCENARIOS
+    let built_in = builtin::SCENARIOS
         .iter()
         .map(|&(key, text)| (key.to_owned(), key.to_owned(), text.to_owned()));
     let mut scenarios: Vec<_> = built_in.collect();
     for name in runs.local_scenario_names()? {
         let text = read_static(&format!("manual/scenarios/{name}.yaml"))?;
-        let config = RunConfig::parse(&text).with_context(|| name.clone())?;
-        scenarios.push((name, RunLink::from_config(config).encode(), text));
+        let scenario = Scenario::parse(&text).with_context(|| name.clone())?;
+        scenarios.push((name, RunLink::from_scenario(scenario).encode(), text));
     }
     let mut best = BTreeMap::<String, Example>::new();
     for (scenario, fragment, text) in scenarios {

@@ -17,7 +17,7 @@ use switchyard_view::wording::funnel::filter_text;
 pub fn moved_keys(svg: &mut SvgBuilder, run: &mut Session, lang: Lang) -> Result<()> {
     const KEYS_DRAWN: usize = 100;
     let left_at = first_time(run, |kind| matches!(kind, EventKind::NodeRemoved { .. }));
-    let mut player = Player::new(run.config().clone()).map_err(Error::msg)?;
+    let mut player = Player::new(run.scenario().clone()).map_err(Error::msg)?;
     player.seek(left_at.context("no worker leaves")?);
     let keys = ring_items(&player.frame_after_catch_up());
     let moved = keys.iter().filter(|key| key.has_moved()).count();

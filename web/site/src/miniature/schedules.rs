@@ -66,7 +66,7 @@ pub fn backfilling(svg: &mut SvgBuilder, run: &mut Session, lang: Lang) -> Resul
         let row = Area { y, height: unit * demand, ..CONTENT };
         let area = time_slice(row, busy_period(run), [start, end]).inset(1.0, 1.0);
         let mut label =
-            class_name(lang, run.model().title(), &run.class_name(span.class)).to_owned();
+            class_name(lang, &run.model().title, &run.class_name(span.class)).to_owned();
         // Tasks are numbered in the order of their arrival.
         let overtaken = run
             .spans()

@@ -41,8 +41,8 @@ pub fn lessons(svg: &mut SvgBuilder, parts: &[(String, usize)]) -> Result<()> {
 /// Draws the builder's web shop with the CPU utilisation of its tiers.
 pub fn web_shop(svg: &mut SvgBuilder, lang: Lang) -> Result<()> {
     let template = TEMPLATES.iter().find(|template| template.key == "shop").context("no shop")?;
-    let system = TieredSystem::from_config(template.config(""));
-    let run = run_to_end(system.config.clone())?;
+    let system = TieredSystem::from_scenario(template.scenario(""));
+    let run = run_to_end(system.scenario.clone())?;
     let layers = run.world().layers();
 
     let clients = Area::new(10.0, 32.0, 56.0, 40.0);

@@ -101,14 +101,15 @@ fn parse_lesson(chapter: &Chapter, runs: &RunCache) -> Result<Lesson> {
     let stem = chapter.path.as_ref().and_then(|path| path.file_stem()).unwrap_or_default();
     let file = format!("{}.html", stem.to_string_lossy());
 
-    let mut configs = BTreeMap::new();
+    let mut loaded = BTreeMap::new();
     for name in scenarios.iter().collect::<BTreeSet<_>>() {
-        configs
-            .insert(name, runs.config(&RunSpec { scenario: name.clone(), ..RunSpec::default() })?);
+        loaded.insert(
+            name,
+            runs.scenario(&RunSpec { scenario: name.clone(), ..RunSpec::default() })?,
+        );
     }
     // A local scenario is a file that comes with the lessons, and so is not built in.
-    let replicated = configs
-        .iter()
-        .any(|(name, config)| config.scenario.control.is_some() && !runs.is_local(name));
+    let replicated =
+        loaded.iter().any(|(name, scenario)| scenario.control.is_some() && !runs.is_local(name));
     Ok(Lesson { title: chapter.name.clone(), file, scenarios, replicated, overrides })
 }

@@ -252,9 +252,8 @@ mod tests {
 
     #[test]
     fn every_claimed_metric_has_a_name_or_is_a_predicate() {
-        let claimed = builtin::ALL_SCENARIOS.iter().filter_map(|(key, _)| builtin::config(key));
-        let claimed: Vec<_> =
-            claimed.flat_map(|config| config.scenario.expect.into_keys()).collect();
+        let claimed = builtin::SCENARIOS.iter().filter_map(|(key, _)| builtin::scenario(key));
+        let claimed: Vec<_> = claimed.flat_map(|scenario| scenario.expect.into_keys()).collect();
         for metric in RUN_METRICS.iter().copied().chain(claimed.iter().map(String::as_str)) {
             let named =
                 metric_name(metric, Lang::Zh).is_some() && metric_name(metric, Lang::En).is_some();

@@ -15,7 +15,7 @@ use serde_json::Value;
 use switchyard_api::builtin::shown::evaluate_expectations;
 use switchyard_api::clock::{LONGEST_MICROS, Time};
 use switchyard_api::expect::ExpectationResult;
-use switchyard_api::link::Link;
+use switchyard_api::link::RunLink;
 use switchyard_api::policy::{Param, ParamKind};
 use switchyard_api::race::{self, Setting};
 use switchyard_api::scenario::Scenario;
@@ -354,7 +354,7 @@ fn race_link(scenario: &Scenario, path: &str, keys: &[&str]) -> Result<String> {
     };
     let lanes = race::lanes(scenario, &keys.iter().map(setting).collect::<Vec<_>>())?;
     let lanes = lanes.into_iter().map(|lane| lane.scenario.policies).collect();
-    Ok(Link { lanes, ..Link::from_scenario(scenario.clone()) }.encode())
+    Ok(RunLink { lanes, ..RunLink::from_scenario(scenario.clone()) }.encode())
 }
 
 /// Returns the scenario YAML that selects `policy`, with all its parameters.

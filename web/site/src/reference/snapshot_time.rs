@@ -3,7 +3,7 @@
 
 use anyhow::Result;
 use switchyard_api::clock::{Duration, Time};
-use switchyard_api::scenario::RunConfig;
+use switchyard_api::scenario::Scenario;
 use switchyard_api::view::{Health, View};
 use switchyard_api::world::World;
 
@@ -20,19 +20,15 @@ const ACTIVITY_CAP: u64 = 12;
 ///
 /// # Errors
 /// Returns an error if the scenario cannot be run.
-pub fn representative_time(config: &RunConfig) -> Result<Time> {
-    let mut full_run = World::from_config(config)?;
+pub fn representative_time(scenario: &Scenario) -> Result<Time> {
+    let mut full_run = World::new(scenario)?;
     // Redundant workers fail only every few days, and days without tasks are cheap to simulate.
     full_run.run(
-        if config.scenario.redundancy.is_some() {
-            Time::NEVER
-        } else {
-            Time::ZERO + SAMPLING_HORIZON
-        },
+        if scenario.redundancy.is_some() { Time::NEVER } else { Time::ZERO + SAMPLING_HORIZON },
         &mut (),
     );
     let step = full_run.now().0.max(SAMPLE_COUNT) / SAMPLE_COUNT;
-    let mut world = World::from_config(config)?;
+    let mut world = World::new(scenario)?;
     let mut samples = Vec::new();
     for sample in 1..SAMPLE_COUNT {
         let at = Time(sample * step);

@@ -148,8 +148,8 @@ fn assert_figure_is_complete(page_name: &str, page: &str) {
         .split_once("<switchyard-figure scenario=\"")
         .unwrap_or_else(|| panic!("{page_name}: no figure"));
     let (link, _) = element.split_once('"').expect("a value has an end");
-    let link =
-        switchyard_api::link::decode(link).unwrap_or_else(|error| panic!("{page_name}: {error}"));
+    let link = switchyard_api::link::RunLink::decode(link)
+        .unwrap_or_else(|error| panic!("{page_name}: {error}"));
     assert!(
         link.open().is_ok_and(|(_, divergence)| divergence.is_none()),
         "{page_name}: the figure is another run"
@@ -261,8 +261,9 @@ fn commands_on_policy_pages_are_valid() {
         let (_, link) = page
             .split_once("<p class=\"race\"><a href=\"[[root]]play/#")
             .expect("a link to the race");
-        let link = switchyard_api::link::decode(link.split('"').next().unwrap_or_default())
-            .expect("a good link");
+        let link =
+            switchyard_api::link::RunLink::decode(link.split('"').next().unwrap_or_default())
+                .expect("a good link");
         assert_eq!(link.lanes.len(), settings.len(), "{}", policy.page_stem());
     }
 }

@@ -8,7 +8,7 @@ use crate::widgets::headline::{self, scenario_headline_text};
 use switchyard_api::clock::Duration;
 use switchyard_api::ids::Seq;
 use switchyard_api::scenario::model::Model;
-use switchyard_api::scenario::{Input, RunConfig, TimedCondition};
+use switchyard_api::scenario::{Input, Scenario, TimedCondition};
 use switchyard_api::view::Health;
 use switchyard_view::numbers::{format_duration, format_seconds};
 use switchyard_view::race::LaneChoice;
@@ -33,9 +33,9 @@ const STORM_SERVED_PER_ANSWER: f64 = 2.0;
 
 /// Returns a remedy for each lane that differs from `config` in exactly one policy. Returns none
 /// unless the first lane has the scenario's own policies.
-fn remedies(config: &RunConfig) -> Vec<Remedy> {
-    let base = &Model::new(config).main_policies();
-    let lanes = LaneChoice::declared_in(config);
+fn remedies(scenario: &Scenario) -> Vec<Remedy> {
+    let base = &Model::new(scenario).main_policies();
+    let lanes = LaneChoice::declared_in(scenario);
     if lanes.first().is_none_or(|first| first.policies != *base) {
         return Vec::new();
     }
@@ -78,7 +78,7 @@ fn stall_action(scene: &Scene, duration: Duration) -> Option<(String, Option<Com
 /// Renders the stall slider and a toggle for each remedy.
 #[component]
 pub(super) fn Controls(scene: &Scene) -> Html {
-    let remedies = use_memo(scene.frame.run_id, |_| remedies(scene.frame.session().config()));
+    let remedies = use_memo(scene.frame.run_id, |_| remedies(scene.frame.session().scenario()));
     let millis = use_state(|| DEFAULT_STALL_MS);
     let duration = Duration::from_millis(*millis);
     let setter = millis.setter();
@@ -125,7 +125,7 @@ pub fn headline(scene: &Scene) -> Html {
 
 #[component]
 fn Headline(scene: &Scene) -> Html {
-    let remedies = use_memo(scene.frame.run_id, |_| remedies(scene.frame.session().config()));
+    let remedies = use_memo(scene.frame.run_id, |_| remedies(scene.frame.session().scenario()));
     let (message, offer) =
         outage_headline(scene, &remedies).unwrap_or_else(|| (scenario_headline_text(scene), None));
     let has_no_events = scene.frame.view.next == Seq(0);
@@ -199,7 +199,7 @@ fn outage_headline(scene: &Scene, remedies: &[Remedy]) -> Option<HeadlineParts> 
                 None,
             )
         } else {
-            let offers_stall = frame.session().model().script().is_empty() && !frame.at_end();
+            let offers_stall = frame.session().model().script.is_empty() && !frame.at_end();
             let action = if offers_stall { stall_action(scene, Duration::SECOND) } else { None };
             (scenario_headline_text(scene), action)
         },

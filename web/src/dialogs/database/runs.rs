@@ -6,7 +6,7 @@ use crate::state::database::Request;
 use crate::state::{Command, Scene};
 use crate::widgets::icons::icon;
 use switchyard_api::balance::Balance;
-use switchyard_api::builtin::ALL_TITLES;
+use switchyard_api::builtin::TITLES;
 use switchyard_api::place::Place;
 use switchyard_api::queue::Queue;
 use switchyard_api::scenario::{Policies, from_text};
@@ -48,7 +48,7 @@ pub fn row(scene: &Scene, number: i64, run: &StoredRun) -> Html {
 
 /// Returns the title of `run`, translated if it is a built-in scenario.
 fn title(lang: Lang, run: &StoredRun) -> String {
-    let translated = ALL_TITLES
+    let translated = TITLES
         .iter()
         .find(|(_, title)| *title == run.title)
         .and_then(|(key, _)| scenario_title(lang, key));

@@ -79,9 +79,9 @@ mod tests {
     #[test]
     fn every_offered_goal_and_change_of_every_template_makes_a_brief() {
         for template in &TEMPLATES {
-            let system = TieredSystem::from_config(template.config(""));
+            let system = TieredSystem::from_scenario(template.scenario(""));
             let mut file = ExerciseFile::default();
-            file.scenario = serde_json::to_value(&system.config).unwrap();
+            file.scenario = serde_json::to_value(&system.scenario).unwrap();
             let settings =
                 (0..system.tiers.len()).flat_map(|tier| system.tier_settings(tier, Lang::En));
             for change in settings.filter_map(|setting| offered_change(&setting, Lang::En)) {

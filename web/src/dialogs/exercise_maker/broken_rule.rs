@@ -8,7 +8,7 @@ use super::draft::{CapturedRun, ExerciseDraft, GoalKind, GoalRow, Solvability};
 use switchyard_api::clock::Time;
 use switchyard_api::consensus::{BrokenRule, MISTAKE_PARAM_KEY};
 use switchyard_api::exercise::Goal;
-use switchyard_api::scenario::{Input, RunConfig, Step};
+use switchyard_api::scenario::{Input, Scenario, Step};
 use switchyard_api::session::Session;
 use switchyard_view::text::{Lang, Text};
 
@@ -44,26 +44,26 @@ impl ExerciseDraft {
     /// Replaces the run, the allowed inputs and the goals with those of the chosen rule's example.
     /// The steps that a student can take become the known solution, and the others stay scripted.
     pub fn use_example(&mut self) {
-        let Some(Ok(mut config)) = self.chosen_rule().map(|rule| RunConfig::parse(rule.example))
+        let Some(Ok(mut scenario)) = self.chosen_rule().map(|rule| Scenario::parse(rule.example))
         else {
             return;
         };
 
         let mut solution = Vec::new();
         self.allowed_inputs.clear();
-        for step in std::mem::take(&mut config.scenario.script) {
+        for step in std::mem::take(&mut scenario.script) {
             match student_step(&step) {
                 Some((name, step)) => {
                     self.allowed_inputs.retain(|other| other != name);
                     self.allowed_inputs.push(name.to_owned());
                     solution.push(step);
                 }
-                None => config.scenario.script.push(step),
+                None => scenario.script.push(step),
             }
         }
         if solution.is_empty() {
             // This script does all the harm by itself.
-            config.scenario.script.clear();
+            scenario.script.clear();
             self.allowed_inputs = USUAL_INPUTS.iter().map(|name| (*name).to_owned()).collect();
         }
         self.inputs_max = INPUTS_MAX;
@@ -71,17 +71,17 @@ impl ExerciseDraft {
         self.keeps_inputs = false;
 
         // The title of an example is the name of its protocol, a comma, and the key of its bug.
-        let title = &mut config.scenario.title;
+        let title = &mut scenario.title;
         title.truncate(title.find(',').unwrap_or(title.len()));
         for _ in 0..SEEDS_MAX {
-            let Ok(session) = Session::from_config(config.clone()) else { return };
-            self.run = CapturedRun::from_session(&session, config.scenario.title.clone());
+            let Ok(session) = Session::new(scenario.clone()) else { return };
+            self.run = CapturedRun::from_session(&session, scenario.title.clone());
             self.run.inputs.clone_from(&solution);
             self.goals = self.harm_goals();
             if !matches!(self.build(Lang::En), Ok((_, Solvability::SolvedWithoutInput))) {
                 return;
             }
-            config.scenario.seed += 1;
+            scenario.seed += 1;
         }
     }
 
@@ -145,7 +145,7 @@ mod tests {
 
     fn draft_for(protocol: &str) -> ExerciseDraft {
         let text = format!("{{version: 1, until: 1s, nodes: [], control: {protocol}}}");
-        let session = Session::from_config(RunConfig::parse(&text).unwrap()).unwrap();
+        let session = Session::new(Scenario::parse(&text).unwrap()).unwrap();
         ExerciseDraft::new(CapturedRun::from_session(&session, String::new()))
     }
 
@@ -176,7 +176,7 @@ mod tests {
                 draft.allowed_inputs = vec!["drop".to_owned(), "delay".to_owned()];
                 draft.break_rule(rule.key);
                 let (assignment, _) = draft.build(Lang::En).unwrap();
-                let view = Session::from_config(assignment.config()).unwrap().view();
+                let view = Session::new(assignment.scenario().clone()).unwrap().view();
                 assert_eq!(view.protocol.unwrap().mistake, Some(rule.key));
 
                 draft.use_example();

@@ -12,7 +12,7 @@ use serde_json::{Value, json};
 use switchyard_api::clock::Time;
 use switchyard_api::consensus::{BrokenRule, profile};
 use switchyard_api::exercise::{Assignment, ExerciseFile, Goal, Judge, LocalisedText};
-use switchyard_api::scenario::{RunConfig, Scenario, Step, from_text};
+use switchyard_api::scenario::{Scenario, Step, from_text};
 use switchyard_api::script::Script;
 use switchyard_api::session::Session;
 use switchyard_text::with_language;
@@ -57,11 +57,11 @@ pub struct CapturedRun {
 
 impl CapturedRun {
     pub fn from_session(session: &Session, title: String) -> Self {
-        let scenario = &session.config().scenario;
+        let scenario = &session.scenario();
         let now = session.now();
         let end = scenario.until.map(|_| session.until());
         // `to_value` would link a second serialiser for scenarios into the page.
-        let json = serde_json::to_string(session.config()).expect("scenarios have text keys");
+        let json = serde_json::to_string(session.scenario()).expect("scenarios have text keys");
         Self {
             title,
             scenario: from_text(&json).unwrap_or_default(),
@@ -72,12 +72,12 @@ impl CapturedRun {
     }
 
     pub fn parse_scenario(&self) -> Option<Scenario> {
-        RunConfig::parse(&self.scenario.to_string()).ok().map(|config| config.scenario)
+        Scenario::parse(&self.scenario.to_string()).ok().map(|scenario| scenario)
     }
 
     /// Returns the run as a system of tiers, if it has any.
     pub fn parse_system(&self) -> Option<TieredSystem> {
-        let system = TieredSystem::from_config(RunConfig::parse(&self.scenario.to_string()).ok()?);
+        let system = TieredSystem::from_scenario(Scenario::parse(&self.scenario.to_string()).ok()?);
         (!system.tiers.is_empty()).then_some(system)
     }
 

@@ -140,8 +140,8 @@ mod tests {
 
     #[test]
     fn offered_conditions_are_valid_for_every_builtin_scenario() {
-        for (key, _) in builtin::ALL_SCENARIOS {
-            let scenario = builtin::config(key).unwrap().scenario;
+        for (key, _) in builtin::SCENARIOS {
+            let scenario = builtin::scenario(key).unwrap();
             let names = scenario.condition_names();
             for GoalRow { goal, .. } in conditions(&names) {
                 let checked = Predicate::parse(&goal.when)

@@ -81,7 +81,7 @@ impl Component for ClipExport {
 
     fn create(cx: &Context<Self>) -> Self {
         let session = cx.props().scene.frame.session();
-        let end = session.model().until().unwrap_or(Time::NEVER);
+        let end = session.model().until.unwrap_or(Time::NEVER);
         let default_span = Duration::from_secs(DEFAULT_SECS.into()).0;
         // The start is rounded down to whole milliseconds.
         let from = Time(session.now().0.saturating_sub(default_span) / 1_000 * 1_000);

@@ -3,7 +3,7 @@
 use std::rc::Rc;
 use switchyard_api::diagnosis::Diagnosis;
 use switchyard_api::exercise::{Assignment, Design, DesignBrief, SeedResult};
-use switchyard_api::scenario::RunConfig;
+use switchyard_api::scenario::Scenario;
 use switchyard_view::builder::{Change, Refusal, TieredSystem};
 use switchyard_view::pictures::ClickAction;
 
@@ -82,14 +82,14 @@ impl BriefState {
     pub fn new(
         assignment: &Rc<Assignment>,
         design: Design,
-        config: RunConfig,
+        scenario: Scenario,
         old: Option<&Self>,
     ) -> Self {
         let old = old.filter(|old| Rc::ptr_eq(&old.assignment, assignment));
         let report = old.and_then(|old| old.report.clone());
         Self {
             assignment: Rc::clone(assignment),
-            system: Rc::new(TieredSystem::from_config(config)),
+            system: Rc::new(TieredSystem::from_scenario(scenario)),
             previous: old.map(|old| Rc::clone(&old.system)),
             refusal: None,
             report: report.filter(|report| !report.is_running || report.design == design),

@@ -6,7 +6,7 @@ use crate::page::{Common, Job, WorkerId};
 use switchyard_api::race::{
     MinimumSearch, MinimumSearchOutcome, MinimumSearchPlan, MinimumSearchTrial,
 };
-use switchyard_api::scenario::RunConfig;
+use switchyard_api::scenario::Scenario;
 use switchyard_text::selected_language;
 
 /// Maximum number of web workers, which is limited because each holds a copy of the engine.
@@ -16,7 +16,7 @@ const WORKERS_MAX: usize = 4;
 pub struct SearchPool {
     /// The search state: the results so far and the pending trials.
     pub search: MinimumSearch,
-    config: RunConfig,
+    scenario: Scenario,
     plan: MinimumSearchPlan,
     /// The workers, each with the trial that it is running.
     workers: Vec<(WorkerId, Option<MinimumSearchTrial>)>,
@@ -24,9 +24,9 @@ pub struct SearchPool {
 
 impl SearchPool {
     /// Starts the workers on the first trials.
-    pub fn start(config: RunConfig, plan: MinimumSearchPlan, common: &mut Common) -> Self {
+    pub fn start(scenario: Scenario, plan: MinimumSearchPlan, common: &mut Common) -> Self {
         let mut pool =
-            Self { search: MinimumSearch::new(&plan), config, plan, workers: Vec::new() };
+            Self { search: MinimumSearch::new(&plan), scenario, plan, workers: Vec::new() };
         for _ in 0..common.device.worker_count.clamp(1, WORKERS_MAX) {
             pool.workers.push((common.new_worker(), None));
         }
@@ -78,15 +78,9 @@ impl SearchPool {
         for ((worker, running), trial) in
             self.workers.iter_mut().filter(|(_, running)| running.is_none()).zip(pending)
         {
-            let config = self.config.clone();
-            // The `additions` are the scenario keys added after the first release.
-            let job = WorkerJob::Trial(
-                Box::new(config.scenario),
-                config.additions,
-                self.plan.clone(),
-                trial,
-                selected_language(),
-            );
+            let scenario = self.scenario.clone();
+            let job =
+                WorkerJob::Trial(Box::new(scenario), self.plan.clone(), trial, selected_language());
             common.ask_job(Job::Work(*worker, Box::new(job)));
             *running = Some(trial);
         }

@@ -100,7 +100,7 @@ impl BuilderState {
     /// Creates the state for a run, with its first tier selected, or the control plane if it has no
     /// tiers.
     pub fn new(session: &Session, run_id: u32) -> Self {
-        let system = Rc::new(TieredSystem::from_config(session.to_config()));
+        let system = Rc::new(TieredSystem::from_scenario(session.to_scenario()));
         Self {
             selected: if system.tiers.is_empty() {
                 SystemPart::Control
@@ -161,7 +161,8 @@ impl BuilderState {
             (new.selected, false)
         };
         Self {
-            previous: ghost.map(|run| Rc::new(TieredSystem::from_config((*run.config).clone()))),
+            previous: ghost
+                .map(|run| Rc::new(TieredSystem::from_scenario((*run.scenario).clone()))),
             selected,
             shows_controls_on_narrow_screen: has_sheet,
             shows_yaml: self.shows_yaml,

@@ -90,7 +90,7 @@ pub fn complete(table: &mut JobTable, ui: &Ui) {
     if table.practice.is_none() {
         if let Some(JobTable { rows, demands, .. }) = last_table(ui) {
             let typed = JobTable { rows, demands, ..table.clone() };
-            if typed.config() == table.config() {
+            if typed.scenario() == table.scenario() {
                 *table = typed;
             }
         }

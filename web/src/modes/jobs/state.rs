@@ -17,7 +17,7 @@ use switchyard_api::jobs::{
     practice,
 };
 use switchyard_api::pasting::{Placement, RowLinks, Target};
-use switchyard_api::scenario::{AdmissionOrder, Multiprogramming, RunConfig};
+use switchyard_api::scenario::{AdmissionOrder, Multiprogramming, Scenario};
 
 /// The address of the periodic tasks that were last shown, or else of an example.
 pub const RESUME_PERIODIC: &str = "periodic&resume";
@@ -238,8 +238,12 @@ impl JobTable {
 
     /// Reconstructs the table from a configuration that it generated, and from the `settings` and
     /// `practice` parameters of its link.
-    pub fn from_config(config: &RunConfig, settings: &str, practice: Option<&str>) -> Option<Self> {
-        let (set, method) = JobSet::from_config(config, Settings::from_link_value(settings))?;
+    pub fn from_scenario(
+        scenario: &Scenario,
+        settings: &str,
+        practice: Option<&str>,
+    ) -> Option<Self> {
+        let (set, method) = JobSet::from_scenario(scenario, Settings::from_link_value(settings))?;
         let mut jobs = Self::new(table::job_set_rows(&set), method, set.settings.clone());
         // Links are untrusted, so accept the seed only if it generates this table.
         let seed = practice.and_then(|seed| seed.parse().ok());
@@ -293,8 +297,8 @@ impl JobTable {
     }
 
     /// Returns the configuration that runs the jobs under the chosen method.
-    pub fn config(&self) -> RunConfig {
-        self.job_set().0.config(self.method)
+    pub fn scenario(&self) -> Scenario {
+        self.job_set().0.scenario(self.method)
     }
 
     /// Applies `request`, ignoring requests that the page itself handles. Returns whether the

@@ -48,7 +48,7 @@ impl EditorState {
         };
         let coding_rules = exercise.assignment.coding()?;
         let role = coding_rules.role();
-        if session.model().written_scenario() != exercise.scenario() {
+        if session.scenario() != exercise.scenario() {
             return Some(Self::for_role(role, common));
         }
 

@@ -35,12 +35,8 @@ impl Component for ProtocolChooser {
     fn create(cx: &Context<Self>) -> Self {
         let session = cx.props().frame.session();
         let mut chosen: Vec<ControlPolicy> = Vec::new();
-        for control in session
-            .model()
-            .control()
-            .clone()
-            .into_iter()
-            .chain(session.model().written_scenario().compared_protocols())
+        for control in
+            session.model().control.clone().into_iter().chain(session.model().compared_protocols())
         {
             // A profile describes a protocol, including the rules that can be broken.
             if profile(control.key()).is_some()
@@ -143,7 +139,7 @@ fn run_callback(scene: &Scene, chosen: Vec<ControlPolicy>) -> Callback<MouseEven
     let lang = scene.ui.lang;
     scene.emit.reform(move |_| {
         let session = frame.session();
-        let scenario = with_protocols(&session.config().scenario, &chosen, lang);
-        Command::StartScenario(Box::new(session.config().with_scenario(scenario)), None)
+        let scenario = with_protocols(&session.scenario(), &chosen, lang);
+        Command::StartScenario(Box::new(scenario), None)
     })
 }

@@ -39,15 +39,14 @@ pub(super) fn card(scene: &Scene, index: usize, lane: &Frame, name: String) -> H
 /// Returns the command that opens `lane` alone at its current time. The comparison's probe requests
 /// (periodic writes that measure a protocol) are kept, so the run is identical.
 pub(super) fn open_lane(lane: &Frame, name: &str) -> Command {
-    let mut config = lane.session().to_config();
-    let scenario = &mut config.scenario;
+    let mut scenario = lane.session().to_scenario();
     scenario.title = name.to_owned();
     scenario.summary = String::new();
     scenario.expect = Default::default();
     if let Some(compare) = &mut scenario.compare {
         compare.with.clear();
     }
-    Command::StartScenario(Box::new(config), Some(lane.view.now))
+    Command::StartScenario(Box::new(scenario), Some(lane.view.now))
 }
 
 /// Renders the latency of a write as a bar, on a scale that all lanes share.

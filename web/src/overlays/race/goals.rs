@@ -119,10 +119,10 @@ fn verdict(scene: &Scene, lanes: &[LaneSnapshot], shortfalls: &[Option<WorkCount
 
     let session = scene.frame.session();
     let model = session.model();
-    let draws_tasks = model.sources().any(|source| source.arrivals().is_some());
+    let draws_tasks = model.sources().any(|source| source.arrivals.is_some());
     let caveat = if !is_over {
         scene.translate(Text::RaceGoalsSoFar)
-    } else if draws_tasks || model.has_clients() || model.control().is_some() {
+    } else if draws_tasks || model.has_clients() || model.control.is_some() {
         scene.translate(Text::RaceGoalsOneSeed)
     } else {
         ""

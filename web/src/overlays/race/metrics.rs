@@ -130,7 +130,7 @@ fn has_deadlines(scene: &Scene) -> bool {
     let session = scene.frame.session();
     let mut sources = session.model().sources();
     sources.any(|source| {
-        source.deadline().is_some() || source.tasks().iter().any(|task| task.deadline.is_some())
+        source.deadline.is_some() || source.tasks.iter().any(|task| task.deadline.is_some())
     })
 }
 

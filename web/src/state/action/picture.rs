@@ -6,7 +6,7 @@ use crate::state::selection::SelectedItem;
 use crate::state::ui::Ui;
 use switchyard_api::consensus::ReplicaSet;
 use switchyard_api::ids::ReplicaId;
-use switchyard_api::scenario::{All, Input, Intervention};
+use switchyard_api::scenario::{All, Input};
 use switchyard_api::trace::Site;
 use switchyard_api::view::Health;
 use switchyard_view::frame::Frame;
@@ -74,7 +74,7 @@ fn wire_input(frame: &Frame, ui: &Ui, first: ReplicaId, second: ReplicaId) -> Op
     let second_name = frame.replica_name(second);
     if is_cut(&frame.view, from, to) || is_cut(&frame.view, to, from) {
         picture_offers(frame, ui, "cancel")
-            .then(|| Intervention::MendLink(&first_name, &second_name).into())
+            .then(|| Input::MendLink(first_name.to_string(), second_name.to_string()))
     } else {
         picture_offers(frame, ui, "partition")
             .then(|| Input::Partition(vec![vec![first_name], vec![second_name]]))

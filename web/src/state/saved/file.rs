@@ -91,7 +91,7 @@ pub fn read_links(name: &str, bytes: &[u8]) -> Option<ImportResult> {
 /// Converts the result of opening a scenario file, in any supported format, into an imported run.
 pub fn from_scenario(name: &str, opened: OpenResult) -> ImportResult {
     let run = opened.map(|contents| {
-        let link = RunLink::from_config(contents.config);
+        let link = RunLink::from_scenario(contents.scenario);
         (
             vec![ImportedRun {
                 name: stem(name).to_owned(),
@@ -171,8 +171,8 @@ mod tests {
     }
 
     fn run(name: &str, at: u64) -> (SavedRun, String) {
-        let mut link = RunLink::from_config(library::builtin_config(1).unwrap());
-        link.link.at = Time(at);
+        let mut link = RunLink::from_scenario(library::builtin_scenario(1).unwrap());
+        link.at = Time(at);
         (SavedRun::new(&link, at.to_string(), name, 7 + at), link.encode())
     }
 
@@ -187,7 +187,7 @@ mod tests {
             assert_eq!(&run.name, &entry.name);
             assert_eq!(run.saved_ms, Some(entry.saved_at_ms));
             assert_eq!(&run.text, text);
-            assert_eq!(run.link.link.at, entry.at);
+            assert_eq!(run.link.at, entry.at);
         }
         assert_eq!(imported.len(), 2);
     }
@@ -211,7 +211,7 @@ mod tests {
         assert_eq!(&imported[0].text, &text);
         let (imported, _) = read("own.yaml", b"version: 1\nnodes: [{count: 3}]\n");
         assert_eq!(imported[0].name.as_str(), "own");
-        assert_eq!(imported[0].link.link.at, Time::ZERO);
+        assert_eq!(imported[0].link.at, Time::ZERO);
         let (imported, problems) = read("bad.yaml", b"version: 1\nnodes: 3\n");
         assert!(imported.is_empty(), "{problems:?}");
         assert!(problems[0].starts_with("bad.yaml: nodes"), "{problems:?}");

@@ -292,10 +292,10 @@ mod tests {
     #[test]
     #[ignore = "with --all"]
     fn a_run_that_could_not_be_opened_is_not_saved() {
-        let mut run = RunLink::from_config(library::builtin_config(1).unwrap());
+        let mut run = RunLink::from_scenario(library::builtin_scenario(1).unwrap());
         assert_eq!(check_reopens(&run.encode()), Ok(()));
 
-        run.link.scenario.summary = "a".repeat(10_000_000);
+        run.scenario.summary = "a".repeat(10_000_000);
         let reason = "the link unpacks to more than 10 MB".to_owned();
         assert_eq!(check_reopens(&run.encode()), Err(StorageError::Unreadable(reason)));
     }

@@ -12,7 +12,7 @@ use crate::library::OpenError;
 use crate::text::{Lang, Text};
 use serde_json::Value;
 use switchyard_api::clock::{Duration, Time};
-use switchyard_api::scenario::{RateRow, RateTable, RunConfig};
+use switchyard_api::scenario::{Arrivals, RateRow, RateTable, Scenario};
 use switchyard_api::system::TierKind;
 use switchyard_text::localise;
 
@@ -66,12 +66,12 @@ impl Edit {
     /// Returns an error if the result is not a valid scenario.
     pub fn apply(
         &self,
-        mut config: RunConfig,
+        mut scenario: Scenario,
         system: &TieredSystem,
-    ) -> Result<RunConfig, OpenError> {
-        self.restructure(&mut config, system)?;
+    ) -> Result<Scenario, OpenError> {
+        self.restructure(&mut scenario, system)?;
         // The summary described the scenario before the edit.
-        config.scenario.summary.clear();
+        scenario.summary.clear();
 
         let inherited;
         let mut overrides = Vec::new();
@@ -81,29 +81,26 @@ impl Edit {
             overrides.extend(inherited.as_ref().map(|(root, policy)| (*root, policy.as_str())));
             overrides.push((path.as_str(), value.as_str()));
         }
-        // The `additions` are the scenario keys added after the first release.
-        let mut config =
-            RunConfig::new(config.scenario, config.additions).into_overridden(&overrides)?;
+        let mut scenario = scenario.into_overridden(&overrides)?;
 
         // A scenario may come with late faults, and must stay editable so that they can be moved.
-        let late_starts = late_fault_starts(&config);
-        if late_starts.len() > late_fault_starts(&system.config).len() {
-            check_start(late_starts[0], config.scenario.until)?;
+        let late_starts = late_fault_starts(&scenario);
+        if late_starts.len() > late_fault_starts(&system.scenario).len() {
+            check_start(late_starts[0], scenario.until)?;
         }
 
         // The goal's metric depends on whether there are clients, so move the goal when that
         // changes.
         if let Some(goal) = &system.goal
             && !matches!(self, Self::Goal(..))
-            && config.scenario.has_clients() != system.scenario().has_clients()
+            && scenario.has_clients() != system.scenario().has_clients()
         {
-            config.scenario.expect.remove(&goal.metric);
-            config
-                .scenario
+            scenario.expect.remove(&goal.metric);
+            scenario
                 .expect
-                .insert(LatencyGoal::metric_key(&config.scenario, goal.statistic()), goal.bounds());
+                .insert(LatencyGoal::metric_key(&scenario, goal.statistic()), goal.bounds());
         }
-        Ok(config)
+        Ok(scenario)
     }
 
     /// Words the `error` of this edit with the labels of controls, instead of paths.
@@ -129,43 +126,43 @@ impl Edit {
     }
 
     /// Makes the edits that are more than an override of one path.
-    fn restructure(&self, config: &mut RunConfig, system: &TieredSystem) -> Result<(), OpenError> {
+    fn restructure(&self, scenario: &mut Scenario, system: &TieredSystem) -> Result<(), OpenError> {
         match *self {
-            Self::Set(ref path, ref value) => config.scenario.retarget_script(path, value)?,
+            Self::Set(ref path, ref value) => scenario.retarget_script(path, value)?,
             Self::BaseRate(source, rate) => {
                 let base = system.base_rate(source).unwrap_or(rate);
-                edit_load(config, source, &|table| table.scale(rate / base));
+                edit_load(scenario, source, &|table| table.scale(rate / base));
             }
-            Self::AddLoadStep(source) => edit_load(config, source, &|table| {
+            Self::AddLoadStep(source) => edit_load(scenario, source, &|table| {
                 let at = table.rows.last().map_or(Time(0), |last| last.at + LOAD_STEP_LENGTH);
                 table.rows.push(RateRow::step(at, 1.5 * table.peak_rate()));
             }),
             Self::RemoveLoadStep(source, row) => {
-                edit_load(config, source, &|table| _ = table.rows.remove(row));
+                edit_load(scenario, source, &|table| _ = table.rows.remove(row));
             }
-            Self::Connect(caller, callee) => new_tier::connect(config, system, caller, callee),
+            Self::Connect(caller, callee) => new_tier::connect(scenario, system, caller, callee),
             Self::Disconnect(caller, position) => {
-                let mut calls = config.additions.calls(&config.scenario, caller);
+                let mut calls = scenario.calls_of(caller).to_vec();
                 calls.remove(position);
-                tiers::set_calls(config, caller, calls);
+                tiers::set_calls(scenario, caller, calls);
             }
-            Self::AddEndpoint(source) => new_tier::add_endpoint(config, system, source),
+            Self::AddEndpoint(source) => new_tier::add_endpoint(scenario, system, source),
             Self::AddDownstream(source, kind) => {
-                new_tier::add_downstream(config, system, source, kind)
+                new_tier::add_downstream(scenario, system, source, kind)
             }
-            Self::AddUpstream(source) => new_tier::add_upstream(config, system, source),
-            Self::Remove(source) => tiers::remove(config, system, source),
+            Self::AddUpstream(source) => new_tier::add_upstream(scenario, system, source),
+            Self::Remove(source) => tiers::remove(scenario, system, source),
             Self::Rename(source, ref name) => {
-                if config.scenario.workload.iter().any(|other| other.class == *name) {
+                if scenario.workload.iter().any(|other| other.class == *name) {
                     return Err(localise!("{name:?} is already in use", "“{name}”已被使用").into());
                 }
-                tiers::rename(config, source, name);
+                tiers::rename(scenario, source, name);
             }
             Self::Autoscale(tier, is_on) => {
-                tiers::set_autoscaler(config, &system.tiers[tier], is_on)
+                tiers::set_autoscaler(scenario, &system.tiers[tier], is_on)
             }
-            Self::Fault(old, ref new) => Fault::replace(config, old, new.as_ref()),
-            Self::Goal(ref statistic, ref max) => set_goal(config, system, statistic, max)?,
+            Self::Fault(old, ref new) => Fault::replace(scenario, old, new.as_ref()),
+            Self::Goal(ref statistic, ref max) => set_goal(scenario, system, statistic, max)?,
         }
         Ok(())
     }
@@ -184,31 +181,29 @@ impl From<Change> for Edit {
     }
 }
 
-fn edit_load(config: &mut RunConfig, source: usize, edit: &dyn Fn(&mut RateTable)) {
-    config.edit_source(source, |_, additions| {
-        if let Some(table) = &mut additions.arrivals {
-            edit(table);
-        }
-    });
+fn edit_load(scenario: &mut Scenario, source: usize, edit: &dyn Fn(&mut RateTable)) {
+    if let Some(Arrivals::Table(table)) = &mut scenario.workload[source].arrivals {
+        edit(table);
+    }
 }
 
 fn set_goal(
-    config: &mut RunConfig,
+    scenario: &mut Scenario,
     system: &TieredSystem,
     statistic: &str,
     max: &str,
 ) -> Result<(), OpenError> {
     // `expect` holds the bounds that the run's metrics must meet.
     if let Some(goal) = &system.goal {
-        config.scenario.expect.remove(&goal.metric);
+        scenario.expect.remove(&goal.metric);
     }
     if !max.trim().is_empty() {
         let max = switchyard_api::scenario::from_text::<Duration>(&to_yaml_scalar(max))?;
         let goal = LatencyGoal {
-            metric: LatencyGoal::metric_key(&config.scenario, statistic),
+            metric: LatencyGoal::metric_key(&scenario, statistic),
             max: max.as_secs_f64(),
         };
-        config.scenario.expect.insert(goal.metric.clone(), goal.bounds());
+        scenario.expect.insert(goal.metric.clone(), goal.bounds());
     }
     Ok(())
 }

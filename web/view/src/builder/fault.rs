@@ -6,7 +6,7 @@ use super::spike::Spike;
 use crate::numbers::{format_duration, format_percent, format_time, format_trimmed};
 use crate::text::{Lang, Text};
 use switchyard_api::clock::{Duration, Time};
-use switchyard_api::scenario::{Arrivals, Input, Intervention, RunConfig, Slow, Step};
+use switchyard_api::scenario::{Arrivals, Input, Scenario, Slow, Step};
 use switchyard_text::localise;
 
 #[derive(Clone, Copy, Debug, PartialEq)]
@@ -69,10 +69,10 @@ impl FaultKind {
 
     /// Returns the workload sources that a flush or a spike can strike. The other kinds strike
     /// nodes, and have none.
-    pub fn sources(self, config: &RunConfig) -> Vec<usize> {
-        let workload = &config.scenario.workload;
+    pub fn sources(self, scenario: &Scenario) -> Vec<usize> {
+        let workload = &scenario.workload;
         let can_strike = |source: &usize| match self {
-            Self::Flush => config.additions.source(*source).cache.is_some(),
+            Self::Flush => scenario.workload[*source].cache.is_some(),
             Self::Spike(_) => matches!(workload[*source].arrivals, Some(Arrivals::Poisson { .. })),
             _ => false,
         };
@@ -87,7 +87,7 @@ impl FaultKind {
             Self::Crash => vec![Input::Crash(node.to_owned()), Input::Restart(node.to_owned())],
             Self::Pause => vec![Input::Pause(node.to_owned()), Input::Resume(node.to_owned())],
             Self::Slow(factor) => vec![slow(factor), slow(1.0)],
-            Self::Flush => vec![Intervention::FlushCache(node).into()],
+            Self::Flush => vec![Input::Flush(node.to_owned())],
             Self::Spike(_) => Vec::new(),
         }
     }
@@ -95,11 +95,11 @@ impl FaultKind {
 
 impl Fault {
     /// Returns the faults of the script, followed by the spikes.
-    pub fn all(config: &RunConfig) -> Vec<Self> {
-        let scripted = Self::from_script(&config.scenario.script);
-        let spikes = Spike::all(config).into_iter().map(|(spike, _)| Self {
+    pub fn all(scenario: &Scenario) -> Vec<Self> {
+        let scripted = Self::from_script(&scenario.script);
+        let spikes = Spike::all(scenario).into_iter().map(|(spike, _)| Self {
             kind: FaultKind::Spike(spike.factor),
-            node: config.scenario.workload[spike.source].class.clone(),
+            node: scenario.workload[spike.source].class.clone(),
             from: spike.from,
             to: spike.to,
         });
@@ -108,32 +108,32 @@ impl Fault {
 
     /// Removes the fault at the index `old` of [`Self::all`], and adds `new`. A spike that replaces
     /// another of its class keeps that one's ramps.
-    pub(super) fn replace(config: &mut RunConfig, old: Option<usize>, new: Option<&Self>) {
-        let old_spike = old.and_then(|index| Self::remove(config, index));
+    pub(super) fn replace(scenario: &mut Scenario, old: Option<usize>, new: Option<&Self>) {
+        let old_spike = old.and_then(|index| Self::remove(scenario, index));
         let Some(new) = new else { return };
         let FaultKind::Spike(factor) = new.kind else {
-            return new.insert_into(&mut config.scenario.script);
+            return new.insert_into(&mut scenario.script);
         };
         let kept = old_spike.map(|spike| (spike.source, spike.ramps));
-        let others = new.kind.sources(config).into_iter().map(|it| (it, [Duration::ZERO; 2]));
-        let workload = &config.scenario.workload;
+        let others = new.kind.sources(scenario).into_iter().map(|it| (it, [Duration::ZERO; 2]));
+        let workload = &scenario.workload;
         let target = kept.into_iter().chain(others).find(|(it, _)| workload[*it].class == new.node);
         if let Some((source, ramps)) = target {
-            Spike { source, factor, from: new.from, to: new.to, ramps }.insert(config);
+            Spike { source, factor, from: new.from, to: new.to, ramps }.insert(scenario);
         }
     }
 
     /// Removes the fault at an index of [`Self::all`], and returns it if it was a spike.
-    fn remove(config: &mut RunConfig, index: usize) -> Option<Spike> {
-        let scripted = Self::from_script(&config.scenario.script);
+    fn remove(scenario: &mut Scenario, index: usize) -> Option<Spike> {
+        let scripted = Self::from_script(&scenario.script);
         if let Some((_, steps)) = scripted.get(index) {
             for step in steps.iter().rev() {
-                config.scenario.script.remove(*step);
+                scenario.script.remove(*step);
             }
             return None;
         }
-        let (spike, rows) = Spike::all(config).into_iter().nth(index - scripted.len())?;
-        spike.remove(config, rows);
+        let (spike, rows) = Spike::all(scenario).into_iter().nth(index - scripted.len())?;
+        spike.remove(scenario, rows);
         Some(spike)
     }
 
@@ -168,10 +168,8 @@ impl Fault {
                 Input::Slow(Slow { node, factor: Some(factor), delay: None }) if *factor != 1.0 => {
                     (FaultKind::Slow(*factor), node.as_str())
                 }
-                _ => match input.intervention() {
-                    Some(Intervention::FlushCache(target)) => (FaultKind::Flush, target),
-                    _ => continue,
-                },
+                Input::Flush(target) => (FaultKind::Flush, target.as_str()),
+                _ => continue,
             };
             faults.push((Self { kind, node: node.to_owned(), from: *at, to: None }, vec![index]));
         }
@@ -289,10 +287,10 @@ impl Fault {
 
 /// Returns the starts of the faults that never strike, because the run has ended by then. They
 /// include faults without a bar on the timeline, such as a partition.
-pub fn late_fault_starts(config: &RunConfig) -> Vec<Time> {
-    let Some(until) = config.scenario.until else { return Vec::new() };
-    let steps = config.scenario.script.iter().filter(|step| step.input.is_fault());
-    let spikes = Spike::all(config).into_iter().map(|(spike, _)| spike.from);
+pub fn late_fault_starts(scenario: &Scenario) -> Vec<Time> {
+    let Some(until) = scenario.until else { return Vec::new() };
+    let steps = scenario.script.iter().filter(|step| step.input.is_fault());
+    let spikes = Spike::all(scenario).into_iter().map(|(spike, _)| spike.from);
     steps.map(|step| step.at).chain(spikes).filter(|start| *start >= until).collect()
 }
 
@@ -313,27 +311,26 @@ pub(super) fn check_start(start: Time, until: Option<Time>) -> Result<(), String
 mod tests {
     use super::*;
 
-    fn config(arrivals: &str) -> RunConfig {
+    fn scenario(arrivals: &str) -> Scenario {
         let yaml = format!(
             "{{version: 1, until: 60s, nodes: [{{name: web}}], workload: [{{class: web, \
              arrivals: {arrivals}, service: {{fixed: 1ms}}}}]}}"
         );
-        RunConfig::parse(&yaml).unwrap()
+        Scenario::parse(&yaml).unwrap()
     }
 
     #[test]
     fn every_kind_of_fault_is_read_back_and_removed_without_a_trace() {
-        let original = config("{poisson: {rate: 10}}");
+        let original = scenario("{poisson: {rate: 10}}");
         for kind in FaultKind::ALL {
             let to = (kind != FaultKind::Flush).then_some(Time(9));
             let fault = Fault { kind, node: "web".to_owned(), from: Time::ZERO, to };
             let mut edited = original.clone();
             Fault::replace(&mut edited, None, Some(&fault));
-            assert_eq!(edited.scenario.script.len(), fault.step_count());
+            assert_eq!(edited.script.len(), fault.step_count());
             assert_eq!(Fault::all(&edited), [fault]);
             Fault::replace(&mut edited, Some(0), None);
-            assert_eq!(edited.scenario, original.scenario);
-            assert_eq!(edited.additions.source(0).arrivals, None);
+            assert_eq!(edited, original);
         }
     }
 
@@ -366,7 +363,7 @@ mod tests {
     #[test]
     fn a_moved_spike_keeps_its_ramps() {
         let spike_in = |tens: u32| {
-            config(&format!(
+            scenario(&format!(
                 "{{table: [{{at: 0s, rate: 5}}, {{at: {tens}0s, rate: 5}}, \
                  {{at: {tens}2s, rate: 20, ramp: true}}, {{at: {tens}5s, rate: 20}}, \
                  {{at: {tens}9s, rate: 5, ramp: true}}]}}"
@@ -375,6 +372,6 @@ mod tests {
         let mut edited = spike_in(1);
         let moved = Fault::all(&edited)[0].moved_or_resized([20_000_000; 2], Time(60_000_000));
         Fault::replace(&mut edited, Some(0), Some(&moved));
-        assert_eq!(edited.additions.source(0).arrivals, spike_in(3).additions.source(0).arrivals);
+        assert_eq!(edited.workload[0].arrivals, spike_in(3).workload[0].arrivals);
     }
 }

@@ -5,8 +5,7 @@ use super::tiers::{pin_to_present_nodes, set_calls, swap_clients};
 use crate::text::Text;
 use switchyard_api::clock::Duration;
 use switchyard_api::scenario::{
-    Arrivals, Binding, CacheSpec, Call, Distribution, Keys, NodeSpec, RunConfig, Scenario, Source,
-    SourceAdditions,
+    Arrivals, Binding, CacheSpec, Call, Calls, Distribution, Keys, NodeSpec, Scenario, Source,
 };
 use switchyard_api::system::{TierKind, TierTraits};
 
@@ -32,81 +31,84 @@ pub const NEW_TIERS: [(TierKind, &str, Text); 4] = [
 
 /// Adds a tier that `caller` calls. The tier becomes the last workload source.
 pub(super) fn add_downstream(
-    config: &mut RunConfig,
+    scenario: &mut Scenario,
     system: &TieredSystem,
     caller: usize,
     kind: TierKind,
 ) {
-    pin_to_present_nodes(&mut config.scenario, system);
+    pin_to_present_nodes(scenario, system);
     let is_behind_cache = system.is_cache(caller)
         || kind == TierKind::Database && look_aside_cache(system, caller).is_some();
     let share = if is_behind_cache { MISS_RATIO } else { 1.0 };
     let rate = system.rates[caller].unwrap_or_default() * share;
-    let (source, mut additions) = add_nodes(&mut config.scenario, kind, rate);
+    let mut source = add_nodes(scenario, kind, rate);
     if kind == TierKind::Cache {
-        let key_count = f64::from(ensure_keys(config, system));
+        let key_count = f64::from(ensure_keys(scenario, system));
         let mut cache = CacheSpec::new((key_count * (1.0 - MISS_RATIO)).round() as u32);
         cache.warm = true;
-        additions.cache = Some(cache);
+        source.cache = Some(cache);
     }
     if kind == TierKind::Database {
-        additions.pool = Some(DATABASE_CONNECTIONS);
+        source.pool = Some(DATABASE_CONNECTIONS);
     }
     let call = Call::to(&source.class);
-    config.push_source(source, additions);
-    add_call(config, system, caller, call, kind);
+    scenario.workload.push(source);
+    add_call(scenario, system, caller, call, kind);
 }
 
 /// Adds a service that takes over the clients of `callee` and calls it. The service becomes the
 /// last workload source.
-pub(super) fn add_upstream(config: &mut RunConfig, system: &TieredSystem, callee: usize) {
-    pin_to_present_nodes(&mut config.scenario, system);
+pub(super) fn add_upstream(scenario: &mut Scenario, system: &TieredSystem, callee: usize) {
+    pin_to_present_nodes(scenario, system);
     let rate = system.arrival_rate(callee).unwrap_or_default();
-    let (mut source, mut additions) = add_nodes(&mut config.scenario, TierKind::Service, rate);
-    source.calls = Some(system.class(callee).to_owned());
-    swap_clients(config, callee, &mut source, &mut additions);
-    config.push_source(source, additions);
+    let mut source = add_nodes(scenario, TierKind::Service, rate);
+    source.calls = Some(Calls::One(Call::to(system.class(callee))));
+    swap_clients(scenario, callee, &mut source);
+    scenario.workload.push(source);
 }
 
 /// Adds an endpoint to the tier of `host`. Its requests come from the first caller of `host`, or
 /// else from clients.
-pub(super) fn add_endpoint(config: &mut RunConfig, system: &TieredSystem, host: usize) {
+pub(super) fn add_endpoint(scenario: &mut Scenario, system: &TieredSystem, host: usize) {
     let model = &system.scenario().workload[host];
-    let class = free_name(&config.scenario, "endpoint");
+    let class = free_name(&scenario, "endpoint");
     let mut source = Source { class, service: model.service.clone(), ..Source::default() };
-    let mut additions = SourceAdditions::default();
-    let host_keys = system.config.additions.source(host);
-    additions.tier = host_keys.tier.clone().or_else(|| Some(model.class.clone()));
-    additions.on_crash = host_keys.on_crash;
+    source.tier = model.tier.clone().or_else(|| Some(model.class.clone()));
+    source.on_crash = model.on_crash;
     if let Some((caller, first_call)) = system.callers(host).first() {
         let mut call = Call::to(&source.class);
         call.probability = first_call.probability * ENDPOINT_SHARE;
         call.is_async = first_call.is_async;
-        add_call(config, system, *caller, call, TierKind::Service);
+        add_call(scenario, system, *caller, call, TierKind::Service);
     } else {
         let rate = system.arrival_rate(host).unwrap_or(1.0) * ENDPOINT_SHARE;
         source.arrivals = Some(Arrivals::Poisson { rate });
         source.keys.clone_from(&model.keys);
     }
-    config.push_source(source, additions);
+    scenario.workload.push(source);
 }
 
 /// Makes `caller` call the existing source `callee`.
-pub(super) fn connect(config: &mut RunConfig, system: &TieredSystem, caller: usize, callee: usize) {
+pub(super) fn connect(
+    scenario: &mut Scenario,
+    system: &TieredSystem,
+    caller: usize,
+    callee: usize,
+) {
     let kind = kind_of(system, callee);
-    add_call(config, system, caller, Call::to(system.class(callee)), kind);
+    add_call(scenario, system, caller, Call::to(system.class(callee)), kind);
 }
 
 /// Adds `call` to a tier of `kind`. A cache is asked first, a database only after a miss, and a
 /// queue is not waited for.
 fn add_call(
-    config: &mut RunConfig,
+    scenario: &mut Scenario,
     system: &TieredSystem,
     caller: usize,
     mut call: Call,
     kind: TierKind,
 ) {
-    let mut calls = system.config.additions.calls(system.scenario(), caller);
+    let mut calls = system.scenario.calls_of(caller).to_vec();
     let mut position = calls.len();
     match kind {
         TierKind::Service => {}
@@ -122,11 +124,11 @@ fn add_call(
         }
     }
     calls.insert(position, call);
-    set_calls(config, caller, calls);
+    set_calls(scenario, caller, calls);
 }
 
 /// Adds nodes for `rate` requests a second, and returns the source that runs on them.
-fn add_nodes(scenario: &mut Scenario, kind: TierKind, rate: f64) -> (Source, SourceAdditions) {
+fn add_nodes(scenario: &mut Scenario, kind: TierKind, rate: f64) -> Source {
     let (replicas_min, cpu, milliseconds, threads) = match kind {
         TierKind::Service => (2.0, 2.0, 5, Some(SERVICE_THREADS)),
         TierKind::Cache => (1.0, 1.0, 1, None),
@@ -143,11 +145,14 @@ fn add_nodes(scenario: &mut Scenario, kind: TierKind, rate: f64) -> (Source, Sou
         cpu,
         ..NodeSpec::default()
     });
-    let mut additions = SourceAdditions::default();
-    additions.threads = threads;
-    additions.binding = (kind == TierKind::Queue).then_some(Binding::Late);
-    let service = Some(Distribution::Exponential { mean });
-    (Source { class: name.clone(), nodes: vec![name], service, ..Source::default() }, additions)
+    Source {
+        class: name.clone(),
+        nodes: Some(vec![name]),
+        service: Some(Distribution::Exponential { mean }.into()),
+        threads,
+        binding: (kind == TierKind::Queue).then_some(Binding::Late),
+        ..Source::default()
+    }
 }
 
 fn kind_of(system: &TieredSystem, source: usize) -> TierKind {
@@ -155,7 +160,7 @@ fn kind_of(system: &TieredSystem, source: usize) -> TierKind {
     let host = system.tiers[system.tier_of(source)].host.unwrap_or(source);
     let traits = TierTraits {
         has_cache: system.is_cache(source),
-        has_threads: system.config.additions.source(host).threads.is_some(),
+        has_threads: system.scenario.workload[host].threads.is_some(),
         has_clients: system.arrival_rate(source).is_some(),
         makes_calls: system.calls(source).next().is_some(),
         is_called_async: !callers.is_empty() && callers.iter().all(|(_, call)| call.is_async),
@@ -172,15 +177,15 @@ fn look_aside_cache(system: &TieredSystem, caller: usize) -> Option<&str> {
 }
 
 /// Gives keys to the clients that have none, and returns the largest number of keys.
-fn ensure_keys(config: &mut RunConfig, system: &TieredSystem) -> u32 {
+fn ensure_keys(scenario: &mut Scenario, system: &TieredSystem) -> u32 {
     let mut count = 1;
     for index in system.entry_sources() {
-        config.edit_source(index, |source, _| {
-            if source.key.is_none() {
-                let keys = source.keys.get_or_insert(Keys { count: KEY_COUNT, skew: 0.0 });
-                count = keys.count.max(count);
-            }
-        });
+        let source = &mut scenario.workload[index];
+
+        if source.key.is_none() {
+            let keys = source.keys.get_or_insert(Keys { count: KEY_COUNT, skew: 0.0 });
+            count = keys.count.max(count);
+        }
     }
     count
 }

@@ -51,7 +51,7 @@ impl RunOutcome {
 
 impl GoalResult {
     fn measure(system: &TieredSystem, run: &SystemRun) -> Option<Self> {
-        if !late_fault_starts(&run.config).is_empty() {
+        if !late_fault_starts(&run.scenario).is_empty() {
             return None;
         }
 

@@ -52,7 +52,7 @@ impl OutlineWriter<'_> {
     /// Adds the arrival process of `source`, and the rows of its load table.
     fn load(&mut self, source: usize) {
         self.add_of_source(source, "arrivals");
-        let Some(table) = &self.system.config.additions.source(source).arrivals else { return };
+        let Some(table) = self.system.scenario.workload[source].rate_table() else { return };
         let count = table.rows.len();
         for row in 0..count.min(UI_CONTROLS_MAX) {
             let number = (row + 1).to_string();

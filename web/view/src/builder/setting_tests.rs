@@ -9,7 +9,7 @@ use switchyard_api::session::Session;
 use switchyard_api::world::World;
 
 fn shop() -> TieredSystem {
-    TieredSystem::from_config(edited_template(1, &[]))
+    TieredSystem::from_scenario(edited_template(1, &[]))
 }
 
 fn outlines(system: &TieredSystem, lang: Lang) -> Vec<Outline> {
@@ -29,8 +29,8 @@ fn offered(system: &TieredSystem, path: &str) -> Setting {
 }
 
 fn apply(system: &TieredSystem, edit: &Edit) -> Result<TieredSystem, Refusal> {
-    let edited = edit.apply(system.config.clone(), system);
-    edited.map(TieredSystem::from_config).map_err(|error| edit.refusal(&error, system, Lang::En))
+    let edited = edit.apply(system.scenario.clone(), system);
+    edited.map(TieredSystem::from_scenario).map_err(|error| edit.refusal(&error, system, Lang::En))
 }
 
 fn type_into_setting(
@@ -90,13 +90,13 @@ fn a_cpu_time_is_called_a_mean_unless_it_is_fixed() {
 #[test]
 fn each_control_shows_its_entry_and_changes_the_run() {
     let fingerprint = |system: &TieredSystem| {
-        let mut session = Session::from_config(system.config.clone()).unwrap();
+        let mut session = Session::new(system.scenario.clone()).unwrap();
         session.seek(Time::NEVER);
         session.fingerprint()
     };
     let script = "[{at: 0.4s, slow: {node: web1, factor: 0.01}}, {at: 0.5s, crash: web1}]";
     let edits = [Edit::set_from_text("until", "1s"), Edit::Set("script".into(), script.into())];
-    let mut system = TieredSystem::from_config(edited_template(1, &edits));
+    let mut system = TieredSystem::from_scenario(edited_template(1, &edits));
     let mut before = fingerprint(&system);
     let mut without_effect = Vec::new();
     for (path, text) in ENTRIES {
@@ -213,12 +213,12 @@ fn the_request_rate_scales_a_whole_load_table() {
     let system = type_into_setting(&system, "workload.0.arrivals.table", "100").unwrap();
     let table = "{table: [{at: 0s, rate: 100}, {at: 20s, rate: 150, ramp: true}]}";
     let expected = edited_template(1, &[Edit::Set("workload.0.arrivals".into(), table.into())]);
-    assert_eq!(system.config, expected);
+    assert_eq!(system.scenario, expected);
 }
 
 #[test]
 fn every_distribution_shape_keeps_the_mean() {
-    let server = TieredSystem::from_config(edited_template(0, &[]));
+    let server = TieredSystem::from_scenario(edited_template(0, &[]));
     for path in ["workload.0.service", "workload.0.arrivals"] {
         let Control::Select(shapes) = offered(&server, path).control else { panic!("{path}") };
         for Choice { key, .. } in shapes {
@@ -228,7 +228,7 @@ fn every_distribution_shape_keeps_the_mean() {
             assert!((load - 0.5).abs() < 0.005, "{key}: {load}");
             for param in &system.settings_of_form(path, Lang::En)[1..] {
                 let same = type_into_setting(&system, &param.path, &param.value).unwrap();
-                assert_eq!(same.config, system.config, "{}", param.path);
+                assert_eq!(same.scenario, system.scenario, "{}", param.path);
             }
         }
     }
@@ -245,8 +245,8 @@ fn the_previous_design_is_named_by_the_edited_setting() {
 
 #[test]
 fn an_endpoint_joins_its_tier() {
-    let config = apply_edit(&RunConfig::parse(LOOK_ASIDE).unwrap(), &Edit::AddEndpoint(0));
-    let system = TieredSystem::from_config(config.unwrap());
+    let scenario = apply_edit(&Scenario::parse(LOOK_ASIDE).unwrap(), &Edit::AddEndpoint(0));
+    let system = TieredSystem::from_scenario(scenario.unwrap());
     assert_eq!(system.tiers[0].sources, [0, 3, 4]);
     assert_eq!(offered(&system, "workload.4.service.fixed").value, "1 ms");
 }
@@ -291,13 +291,13 @@ fn random_edits_give_a_valid_scenario_or_an_error_without_a_path() {
     let mut unclear = Vec::new();
     for seed in 0..24 {
         let mut rng = Rng::stream(seed, "edits");
-        let mut system = TieredSystem::from_config(pick(&mut rng, &TEMPLATES).config(""));
+        let mut system = TieredSystem::from_scenario(pick(&mut rng, &TEMPLATES).scenario(""));
         for step in 0..40 {
             match random_edit(&system, &mut rng).and_then(|edit| apply(&system, &edit)) {
                 Ok(edited) => {
                     system = edited;
                     accepted += 1;
-                    let world = World::from_config(&system.config);
+                    let world = World::new(&system.scenario);
                     let mut world =
                         world.unwrap_or_else(|error| panic!("seed {seed}, step {step}: {error:?}"));
                     world.run_with_step_limit(Time::NEVER, 200, &mut ());

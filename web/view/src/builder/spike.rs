@@ -2,7 +2,7 @@
 
 use std::ops::Range;
 use switchyard_api::clock::{Duration, Time};
-use switchyard_api::scenario::{Arrivals, RateRow, RateTable, RunConfig};
+use switchyard_api::scenario::{Arrivals, RateRow, RateTable, Scenario};
 
 /// A period in which the arrival rate of a source is above the rate before it.
 #[derive(Clone, Copy, Debug, PartialEq)]
@@ -19,10 +19,10 @@ pub(super) struct Spike {
 
 impl Spike {
     /// Returns the spikes of all sources, each with the indexes of its rows.
-    pub fn all(config: &RunConfig) -> Vec<(Self, Range<usize>)> {
+    pub fn all(scenario: &Scenario) -> Vec<(Self, Range<usize>)> {
         let mut spikes = Vec::new();
-        for (source, added) in config.additions.workload.iter().enumerate() {
-            let Some(table) = &added.arrivals else { continue };
+        for (source, written) in scenario.workload.iter().enumerate() {
+            let Some(table) = written.rate_table() else { continue };
             let mut index = 1;
             while index < table.rows.len() {
                 let spike = Self::rising_at(source, &table.rows, index);
@@ -34,16 +34,16 @@ impl Spike {
     }
 
     /// Removes the spike, whose rows are at `indexes`.
-    pub fn remove(&self, config: &mut RunConfig, indexes: Range<usize>) {
-        let mut rows = rate_rows(config, self.source);
+    pub fn remove(&self, scenario: &mut Scenario, indexes: Range<usize>) {
+        let mut rows = rate_rows(scenario, self.source);
         rows.drain(indexes);
-        set_rate_rows(config, self.source, rows);
+        set_rate_rows(scenario, self.source, rows);
     }
 
     /// Adds the spike in place of the rows that it covers. Does nothing unless the source has
     /// Poisson arrivals when the spike begins.
-    pub fn insert(&self, config: &mut RunConfig) {
-        let old = rate_rows(config, self.source);
+    pub fn insert(&self, scenario: &mut Scenario) {
+        let old = rate_rows(scenario, self.source);
         let count_until = |at: Time| old.partition_point(|row| row.at <= at);
         let mut rows = old[..count_until(self.from)].to_vec();
         let Some(base) = rows.last().map(|row| row.rate) else { return };
@@ -57,7 +57,7 @@ impl Spike {
             push_change(&mut rows, Time(to.0 - fall.0), fall, [peak, old[later - 1].rate]);
             rows.extend_from_slice(&old[later..]);
         }
-        set_rate_rows(config, self.source, rows);
+        set_rate_rows(scenario, self.source, rows);
     }
 
     /// Returns the spike whose first raised row is at `first`, which is at least 1.
@@ -95,21 +95,17 @@ fn push_change(rows: &mut Vec<RateRow>, at: Time, length: Duration, [old, new]: 
 }
 
 /// Returns the arrival rates of `source`, or no rows if its arrivals are not Poisson.
-fn rate_rows(config: &RunConfig, source: usize) -> Vec<RateRow> {
-    match (&config.additions.source(source).arrivals, &config.scenario.workload[source].arrivals) {
-        (Some(table), _) => table.rows.clone(),
-        (None, Some(Arrivals::Poisson { rate })) => vec![RateRow::step(Time::ZERO, *rate)],
+fn rate_rows(scenario: &Scenario, source: usize) -> Vec<RateRow> {
+    match &scenario.workload[source].arrivals {
+        Some(Arrivals::Table(table)) => table.rows.clone(),
+        Some(Arrivals::Poisson { rate }) => vec![RateRow::step(Time::ZERO, *rate)],
         _ => Vec::new(),
     }
 }
 
-fn set_rate_rows(config: &mut RunConfig, index: usize, rows: Vec<RateRow>) {
-    config.edit_source(index, |source, added| {
-        if let [RateRow { at: Time::ZERO, rate, .. }] = rows[..] {
-            source.arrivals = Some(Arrivals::Poisson { rate });
-            added.arrivals = None;
-        } else {
-            added.arrivals = Some(RateTable::new(rows));
-        }
+fn set_rate_rows(scenario: &mut Scenario, index: usize, rows: Vec<RateRow>) {
+    scenario.workload[index].arrivals = Some(match rows[..] {
+        [RateRow { at: Time::ZERO, rate, .. }] => Arrivals::Poisson { rate },
+        _ => Arrivals::Table(RateTable::new(rows)),
     });
 }

@@ -7,8 +7,7 @@ use crate::text::{Lang, Text};
 use serde_json::Value;
 use switchyard_api::clock::Duration;
 use switchyard_api::scenario::{
-    Arrivals, CallGraph, Distribution, ResolvedCall, RunConfig, Scenario, ServiceSpec, Source,
-    Tiers,
+    CallGraph, Distribution, ResolvedCall, Scenario, ServiceSpec, Source, Tiers,
 };
 
 /// The prefix of node labels that the builder creates. They tie nodes to a tier that cannot select
@@ -73,7 +72,7 @@ pub struct CapacityVariable {
 #[derive(Debug)]
 pub struct TieredSystem {
     /// The configuration without its explicitly listed tasks, of which there may be a million.
-    pub config: RunConfig,
+    pub scenario: Scenario,
     pub graph: CallGraph,
     pub tiers: Vec<Tier>,
     /// The requests per second of each source, excluding retries, if the scenario determines them.
@@ -98,32 +97,26 @@ impl PartialEq for TieredSystem {
 }
 
 impl TieredSystem {
-    /// Builds the system from a validated configuration.
-    pub fn from_config(mut config: RunConfig) -> Self {
-        let listed_task_counts = config
-            .scenario
+    /// Builds the system from a validated scenario.
+    pub fn from_scenario(mut scenario: Scenario) -> Self {
+        let listed_task_counts = scenario
             .workload
             .iter_mut()
             .map(|source| std::mem::take(&mut source.tasks).len())
             .collect();
-        // The `additions` are the scenario keys added after the first release.
-        for source in &mut config.additions.workload {
-            source.tasks.clear();
-        }
 
-        let scenario = &config.scenario;
-        let graph = CallGraph::new(scenario, &config.additions).unwrap_or_default();
+        let graph = CallGraph::new(&scenario).unwrap_or_default();
         let mut system = Self {
-            tiers: tiers(&config, &graph),
-            faults: Fault::all(&config),
-            goal: LatencyGoal::from_scenario(scenario),
+            tiers: tiers(&scenario, &graph),
+            faults: Fault::all(&scenario),
+            goal: LatencyGoal::from_scenario(&scenario),
             variables: Vec::new(),
             uneditable_paths: Vec::new(),
-            document: to_json_value(&config),
-            rates: request_rates(&config, &graph),
+            document: to_json_value(&scenario),
+            rates: request_rates(&scenario, &graph),
             listed_task_counts,
             graph,
-            config,
+            scenario,
         };
         system.variables = system.find_variables();
         system.uneditable_paths = system.find_uneditable_paths();
@@ -131,12 +124,12 @@ impl TieredSystem {
     }
 
     pub fn scenario(&self) -> &Scenario {
-        &self.config.scenario
+        &self.scenario
     }
 
     /// Returns whether the statistics leave out the beginning of the run.
     pub fn has_warm_up(&self) -> bool {
-        !self.config.additions.warm_up.is_zero()
+        !self.scenario.warm_up.is_zero()
     }
 
     /// Returns the value that the scenario itself has at `path`.
@@ -168,7 +161,7 @@ impl TieredSystem {
     }
 
     pub fn is_cache(&self, source: usize) -> bool {
-        self.config.additions.source(source).cache.is_some()
+        self.scenario.workload[source].cache.is_some()
     }
 
     /// Returns the calls that `source` makes, in the order of its list.
@@ -189,7 +182,7 @@ impl TieredSystem {
 
     /// Returns the first rate above 0 in the load table of `source`.
     pub(super) fn base_rate(&self, source: usize) -> Option<f64> {
-        let table = self.config.additions.source(source).arrivals.as_ref()?;
+        let table = self.scenario.workload[source].rate_table()?;
         table.rows.iter().map(|row| row.rate).find(|rate| *rate > 0.0)
     }
 
@@ -225,7 +218,7 @@ impl TieredSystem {
 
     /// Returns the requests per second that clients send directly to `source`.
     pub fn arrival_rate(&self, source: usize) -> Option<f64> {
-        arrival_rate(&self.scenario().workload[source])
+        self.scenario.workload[source].mean_rate(self.scenario.until)
     }
 
     /// Returns the name of a node group, or the name of its first node if the group has none.
@@ -260,9 +253,9 @@ impl TieredSystem {
     fn find_uneditable_paths(&self) -> Vec<String> {
         let scenario = self.scenario();
         let mut paths = Vec::new();
-        let mut defaults = super::TEMPLATES[0].config("");
+        let mut defaults = super::TEMPLATES[0].scenario("");
         // The defaults of the network are written only along with a setting.
-        defaults.scenario.network.latency = Some(Distribution::Fixed(Duration::ZERO));
+        defaults.network.latency = Some(Distribution::Fixed(Duration::ZERO));
         let defaults = to_json_value(&defaults);
 
         let mut collect_paths = |path: String, defaults: &Value, controlled: &str| {
@@ -375,31 +368,25 @@ pub(super) fn split_root(path: &str) -> Option<(&str, &str)> {
     Some((&path[..end], path.split('.').nth(depth)?))
 }
 
-fn to_json_value(config: &RunConfig) -> Value {
-    serde_json::to_string(config).and_then(|text| serde_json::from_str(&text)).unwrap_or_default()
-}
-
-fn arrival_rate(source: &Source) -> Option<f64> {
-    source.arrivals.as_ref().map(Arrivals::mean_rate)
+fn to_json_value(scenario: &Scenario) -> Value {
+    serde_json::to_string(scenario).and_then(|text| serde_json::from_str(&text)).unwrap_or_default()
 }
 
 /// Computes [`TieredSystem::rates`].
-fn request_rates(config: &RunConfig, graph: &CallGraph) -> Vec<Option<f64>> {
+fn request_rates(scenario: &Scenario, graph: &CallGraph) -> Vec<Option<f64>> {
     // A source with a think time is a closed loop, whose rate is unknown.
     let own_rate = |(source, depth): (&Source, &usize)| {
-        arrival_rate(source).or((*depth > 0 && source.think.is_none()).then_some(0.0))
+        source.mean_rate(scenario.until).or((*depth > 0 && source.think.is_none()).then_some(0.0))
     };
-    let mut rates: Vec<_> =
-        config.scenario.workload.iter().zip(&graph.depths).map(own_rate).collect();
-    for (caller, callee, probability) in graph.flows(&config.additions) {
+    let mut rates: Vec<_> = scenario.workload.iter().zip(&graph.depths).map(own_rate).collect();
+    for (caller, callee, probability) in graph.flows(&scenario) {
         let called = rates[caller].zip(probability).map(|(rate, probability)| rate * probability);
         rates[callee] = rates[callee].zip(called).map(|(rate, called)| rate + called);
     }
     rates
 }
 
-fn tiers(config: &RunConfig, graph: &CallGraph) -> Vec<Tier> {
-    let scenario = &config.scenario;
+fn tiers(scenario: &Scenario, graph: &CallGraph) -> Vec<Tier> {
     let names = scenario.node_names();
     let node_index = scenario.node_index();
     let group_of: Vec<_> = (0..)
@@ -431,7 +418,7 @@ fn tiers(config: &RunConfig, graph: &CallGraph) -> Vec<Tier> {
     let needs_separate_tier =
         |source: usize| graph.depths[source] > 0 || !graph.stages[source].is_empty();
     // A class that joins another tier runs on the nodes of that tier.
-    let resolved = Tiers::new(scenario, &config.additions).ok();
+    let resolved = Tiers::new(scenario).ok();
     let mut tiers: Vec<Tier> = Vec::new();
     for (index, source) in scenario.workload.iter().enumerate() {
         let mut scalers = scenario.autoscale.iter().flat_map(|autoscale| &autoscale.services);
@@ -451,7 +438,7 @@ fn tiers(config: &RunConfig, graph: &CallGraph) -> Vec<Tier> {
             depth: graph.depths[index],
             autoscaler,
             has_shared_queue: setup.is_some_and(|setup| setup.has_shared_queue),
-            ..tier_for_selectors(setup.map_or(&source.nodes, |setup| &setup.nodes))
+            ..tier_for_selectors(setup.map_or(source.listed_nodes(), |setup| &setup.nodes))
         };
         let can_merge = |existing: &&mut Tier| {
             (&existing.workers, existing.autoscaler) == (&tier.workers, autoscaler)

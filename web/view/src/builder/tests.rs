@@ -11,20 +11,20 @@ use switchyard_api::system::TierKind;
 use switchyard_api::world::World;
 use switchyard_support::Edited as _;
 
-pub(super) fn apply_edit(config: &RunConfig, edit: &Edit) -> Result<RunConfig, library::OpenError> {
-    edit.apply(config.clone(), &TieredSystem::from_config(config.clone()))
+pub(super) fn apply_edit(scenario: &Scenario, edit: &Edit) -> Result<Scenario, library::OpenError> {
+    edit.apply(scenario.clone(), &TieredSystem::from_scenario(scenario.clone()))
 }
 
 /// Applies `edits` to a starter scenario. Template 0 is a single server, and 1 a shop with web,
 /// cache, database and mail tiers.
-pub(super) fn edited_template(template: usize, edits: &[Edit]) -> RunConfig {
-    edits
-        .iter()
-        .fold(TEMPLATES[template].config(""), |config, edit| apply_edit(&config, edit).unwrap())
+pub(super) fn edited_template(template: usize, edits: &[Edit]) -> Scenario {
+    edits.iter().fold(TEMPLATES[template].scenario(""), |scenario, edit| {
+        apply_edit(&scenario, edit).unwrap()
+    })
 }
 
-fn run_to_end(config: &RunConfig) -> World {
-    let mut world = World::from_config(config).unwrap();
+fn run_to_end(scenario: &Scenario) -> World {
+    let mut world = World::new(scenario).unwrap();
     assert!(world.run_with_step_limit(Time::NEVER, u64::MAX, &mut ()));
     world
 }
@@ -45,7 +45,7 @@ fn edits_with_inverses(system: &TieredSystem) -> Vec<[Edit; 2]> {
     if let Some(node) = system.tiers.first().and_then(|tier| tier.first_replica.clone()) {
         let fault =
             Fault { kind: FaultKind::Slow(0.375), node, from: Time(1_234), to: Some(Time(2_345)) };
-        let mut edited = system.config.clone();
+        let mut edited = system.scenario.clone();
         Fault::replace(&mut edited, None, Some(&fault));
         let index = Fault::all(&edited).iter().position(|other| *other == fault).unwrap();
         // `Edit::Fault` holds the index of a fault to remove, and a fault to add.
@@ -76,8 +76,8 @@ fn edits_with_inverses(system: &TieredSystem) -> Vec<[Edit; 2]> {
 #[test]
 fn every_built_in_scenario_keeps_its_fingerprint_after_an_edit_and_its_opposite() {
     switchyard_script::install();
-    let fingerprint = |config: &RunConfig| {
-        let mut session = Session::from_config(config.clone()).unwrap();
+    let fingerprint = |scenario: &Scenario| {
+        let mut session = Session::new(scenario.clone()).unwrap();
         session.seek(Time::NEVER);
         session.fingerprint()
     };
@@ -85,9 +85,9 @@ fn every_built_in_scenario_keeps_its_fingerprint_after_an_edit_and_its_opposite(
     let mut tried = 0;
     let mut failures = Vec::new();
     for (index, (key, _)) in library::builtins().enumerate() {
-        let mut config = library::builtin_config(index).unwrap();
-        config.scenario.summary.clear();
-        let system = TieredSystem::from_config(config.clone());
+        let mut scenario = library::builtin_scenario(index).unwrap();
+        scenario.summary.clear();
+        let system = TieredSystem::from_scenario(scenario.clone());
         for outline in (0..system.tiers.len()).map(|tier| system.tier_outline(tier, Lang::Zh)) {
             assert!(outline.settings().next().is_some(), "{key}");
         }
@@ -95,12 +95,13 @@ fn every_built_in_scenario_keeps_its_fingerprint_after_an_edit_and_its_opposite(
         let before = tried;
         for [edit, opposite] in edits_with_inverses(&system) {
             // A rejected edit leaves the scenario unchanged.
-            let Ok(changed) = apply_edit(&config, &edit) else { continue };
+            let Ok(changed) = apply_edit(&scenario, &edit) else { continue };
             tried += 1;
             // Equal scenarios have equal runs, so only differing ones need to be run.
             match apply_edit(&changed, &opposite) {
                 Ok(restored)
-                    if restored == config || fingerprint(&restored) == fingerprint(&config) => {}
+                    if restored == scenario || fingerprint(&restored) == fingerprint(&scenario) => {
+                }
                 restored => failures.push(format!("{key}: {edit:?}: {:?}", restored.err())),
             }
         }
@@ -114,11 +115,11 @@ fn every_built_in_scenario_keeps_its_fingerprint_after_an_edit_and_its_opposite(
 #[test]
 fn templates_have_a_control_for_everything_and_no_setting_without_effect() {
     for template in &TEMPLATES {
-        let config = template.config("");
-        let system = TieredSystem::from_config(config.clone());
+        let scenario = template.scenario("");
+        let system = TieredSystem::from_scenario(scenario.clone());
         assert!(system.uneditable_paths.is_empty(), "{}", template.key);
         // Notes warn of settings without effect. The goal is a latency target.
-        assert_eq!(config.notes(), Vec::new(), "{}", template.key);
+        assert_eq!(scenario.notes(), Vec::new(), "{}", template.key);
         assert!(system.goal.is_some(), "{}", template.key);
     }
 }
@@ -127,7 +128,7 @@ fn templates_have_a_control_for_everything_and_no_setting_without_effect() {
 fn settings_without_a_control_are_listed() {
     let text = "{version: 1, nodes: [{memory: 2}], network: {loss: 0.1}, policies: {binding: late}, script: [{at: 1, heal: all}],
         workload: [{priority: 2, tasks: [{arrival: 0, work: 1}]}]}";
-    let paths = TieredSystem::from_config(RunConfig::parse(text).unwrap()).uneditable_paths;
+    let paths = TieredSystem::from_scenario(Scenario::parse(text).unwrap()).uneditable_paths;
     assert_eq!(
         paths,
         [
@@ -160,11 +161,11 @@ script: [{at: 1s, flush: cache}]";
 
 #[test]
 fn renaming_a_class_renames_the_keys_that_refer_to_it() {
-    let config = RunConfig::parse(LOOK_ASIDE).unwrap();
+    let scenario = Scenario::parse(LOOK_ASIDE).unwrap();
     for (source, old) in [(0, "web"), (1, "cache")] {
-        let renamed = apply_edit(&config, &Edit::Rename(source, "new".to_owned())).unwrap();
+        let renamed = apply_edit(&scenario, &Edit::Rename(source, "new".to_owned())).unwrap();
         let expected = LOOK_ASIDE.edited(old, "new").replace("new: {capacity", "cache: {capacity");
-        assert_eq!(renamed, RunConfig::parse(&expected).unwrap());
+        assert_eq!(renamed, Scenario::parse(&expected).unwrap());
     }
 }
 
@@ -176,11 +177,11 @@ nodes: [{name: db}, {name: db2}]
 workload:
   - {class: db, nodes: [db], arrivals: {poisson: {rate: 1}}, service: {fixed: 1ms}}
   - {class: db2, nodes: [db2], arrivals: {poisson: {rate: 1}}, service: {fixed: 1ms}}";
-    let config = RunConfig::parse(text).unwrap();
+    let scenario = Scenario::parse(text).unwrap();
 
-    let renamed = apply_edit(&config, &Edit::Rename(0, "store".to_owned())).unwrap();
-    assert_eq!(renamed.scenario.workload[0].nodes, ["store"]);
-    assert_eq!(renamed.scenario.workload[1].nodes, ["db2"]);
+    let renamed = apply_edit(&scenario, &Edit::Rename(0, "store".to_owned())).unwrap();
+    assert_eq!(renamed.workload[0].listed_nodes(), ["store"]);
+    assert_eq!(renamed.workload[1].listed_nodes(), ["db2"]);
 }
 
 #[test]
@@ -190,39 +191,39 @@ until: 2s
 nodes: [{name: db, count: 2}]
 workload: [{class: db, nodes: [db], arrivals: {poisson: {rate: 1}}, service: {fixed: 1ms}}]
 script: [{at: 1s, cut: {from: db1, to: db2}}, {at: 1s, partition: [[db1], [db2]]}]";
-    let config = RunConfig::parse(text).unwrap();
-    let expected = RunConfig::parse(&text.edited("db", "store")).unwrap();
+    let scenario = Scenario::parse(text).unwrap();
+    let expected = Scenario::parse(&text.edited("db", "store")).unwrap();
 
-    let renamed = apply_edit(&config, &Edit::Rename(0, "store".to_owned())).unwrap();
-    assert_eq!(renamed.scenario.script, expected.scenario.script);
+    let renamed = apply_edit(&scenario, &Edit::Rename(0, "store".to_owned())).unwrap();
+    assert_eq!(renamed.script, expected.script);
 }
 
 #[test]
 fn a_tier_in_front_takes_over_the_table_of_rates() {
-    let config = RunConfig::parse(LOOK_ASIDE).unwrap();
-    let edited = apply_edit(&config, &Edit::AddUpstream(0)).unwrap();
-    assert_eq!(edited.additions.source(4).arrivals, config.additions.source(0).arrivals);
-    assert_eq!(edited.scenario.workload[0].arrivals, None);
-    assert_eq!(edited.additions.source(0).threads, Some(4));
+    let scenario = Scenario::parse(LOOK_ASIDE).unwrap();
+    let edited = apply_edit(&scenario, &Edit::AddUpstream(0)).unwrap();
+    assert_eq!(edited.workload[4].arrivals, scenario.workload[0].arrivals);
+    assert_eq!(edited.workload[0].arrivals, None);
+    assert_eq!(edited.workload[0].threads, Some(4));
 }
 
 #[test]
 fn removing_a_cache_makes_the_call_behind_it_unconditional() {
-    let edited = apply_edit(&RunConfig::parse(LOOK_ASIDE).unwrap(), &Edit::Remove(1)).unwrap();
+    let edited = apply_edit(&Scenario::parse(LOOK_ASIDE).unwrap(), &Edit::Remove(1)).unwrap();
     let mut expected = Call::to("db");
     expected.connections = Some(2);
-    assert_eq!(edited.additions.source(0).calls, [expected]);
+    assert_eq!(edited.workload[0].listed_calls(), [expected]);
 }
 
 #[test]
 fn removing_a_queue_removes_the_calls_of_its_consumers() {
-    let system = TieredSystem::from_config(edited_template(1, &[Edit::Remove(3)]));
+    let system = TieredSystem::from_scenario(edited_template(1, &[Edit::Remove(3)]));
     assert_eq!(system.callers(2).len(), 1);
 }
 
 #[test]
 fn the_rate_behind_a_cache_is_not_predicted() {
-    let system = TieredSystem::from_config(RunConfig::parse(LOOK_ASIDE).unwrap());
+    let system = TieredSystem::from_scenario(Scenario::parse(LOOK_ASIDE).unwrap());
     assert!(system.rates[1].is_some());
     assert_eq!(system.rates[2], None);
 }
@@ -244,9 +245,9 @@ fn a_flush_overloads_the_shop_and_more_database_replicas_cure_it() {
 #[test]
 fn a_database_beside_a_cache_is_called_on_a_miss_whichever_is_added_first() {
     for kinds in [[TierKind::Cache, TierKind::Database], [TierKind::Database, TierKind::Cache]] {
-        let config = edited_template(0, &kinds.map(|kind| Edit::AddDownstream(0, kind)));
-        assert_eq!(config.notes(), Vec::new(), "{kinds:?}");
-        let world = run_to_end(&config);
+        let scenario = edited_template(0, &kinds.map(|kind| Edit::AddDownstream(0, kind)));
+        assert_eq!(scenario.notes(), Vec::new(), "{kinds:?}");
+        let world = run_to_end(&scenario);
         let measure = |metric| expect::measured_value(&world.view(), &world, metric).unwrap();
         assert!((0.88..0.99).contains(&measure("layers.cache.cache.hit_ratio")), "{kinds:?}");
         assert_eq!(measure("layers.database.requests"), measure("layers.cache.cache.misses"));
@@ -256,7 +257,7 @@ fn a_database_beside_a_cache_is_called_on_a_miss_whichever_is_added_first() {
 #[test]
 fn a_new_queue_is_shared_and_no_caller_waits_for_it() {
     let edits = [Edit::AddDownstream(0, TierKind::Queue), Edit::Connect(3, 4)];
-    let system = TieredSystem::from_config(edited_template(1, &edits));
+    let system = TieredSystem::from_scenario(edited_template(1, &edits));
     assert!(system.tiers[4].has_shared_queue);
     let callers = system.callers(4).into_iter().map(|(caller, call)| (caller, call.is_async));
     assert_eq!(callers.collect::<Vec<_>>(), [(0, true), (3, true)]);
@@ -264,31 +265,33 @@ fn a_new_queue_is_shared_and_no_caller_waits_for_it() {
 
 #[test]
 fn an_autoscaler_uses_the_replicas_that_the_load_needs() {
-    let config =
+    let scenario =
         edited_template(0, &[Edit::set_from_text("nodes.0.count", "6"), Edit::Autoscale(0, true)]);
-    let world = run_to_end(&config);
+    let world = run_to_end(&scenario);
     let view = world.view();
-    assert_eq!(TieredSystem::from_config(config.clone()).uneditable_paths, [""; 0]);
+    assert_eq!(TieredSystem::from_scenario(scenario.clone()).uneditable_paths, [""; 0]);
     assert!(view.containers.len() <= 2, "{}", view.containers.len());
     assert!(expect::measured_value(&view, &world, "clients.failed") < Some(5.0));
 }
 
 #[test]
 fn faults_are_removed_or_renamed_with_their_tier() {
-    let node =
-        TieredSystem::from_config(edited_template(1, &[])).tiers[2].first_replica.clone().unwrap();
+    let node = TieredSystem::from_scenario(edited_template(1, &[])).tiers[2]
+        .first_replica
+        .clone()
+        .unwrap();
     let fault = Edit::Fault(
         None,
         Some(Fault { kind: FaultKind::Crash, node, from: Time(5), to: Some(Time(9)) }),
     );
-    let renamed = TieredSystem::from_config(edited_template(
+    let renamed = TieredSystem::from_scenario(edited_template(
         1,
         &[fault.clone(), Edit::Rename(2, "store".to_owned())],
     ));
     assert_eq!(renamed.faults[0].node, "store1");
-    let config = edited_template(1, &[fault, Edit::Remove(2)]);
-    assert_eq!(config.scenario.script.len(), 0);
-    assert_eq!(config.scenario.nodes.len(), 3);
+    let scenario = edited_template(1, &[fault, Edit::Remove(2)]);
+    assert_eq!(scenario.script.len(), 0);
+    assert_eq!(scenario.nodes.len(), 3);
 }
 
 fn crash_at(node: &str, seconds: u64) -> Edit {
@@ -299,10 +302,10 @@ fn crash_at(node: &str, seconds: u64) -> Edit {
 #[test]
 fn a_fault_moves_to_another_replica_when_its_own_is_removed() {
     let replicas = |count| Edit::set_from_text("nodes.0.count", count);
-    let config = edited_template(0, &[replicas("8"), crash_at("server8", 15), replicas("2")]);
-    assert_eq!(Fault::all(&config)[0].node, "server2");
+    let scenario = edited_template(0, &[replicas("8"), crash_at("server8", 15), replicas("2")]);
+    assert_eq!(Fault::all(&scenario)[0].node, "server2");
 
-    let both_down = apply_edit(&config, &crash_at("server1", 20)).unwrap();
+    let both_down = apply_edit(&scenario, &crash_at("server1", 20)).unwrap();
     let error = apply_edit(&both_down, &replicas("1")).unwrap_err();
     assert!(error.message.contains("overlap in time"), "{}", error.message);
 }
@@ -319,10 +322,10 @@ fn no_edit_leaves_a_fault_after_the_end_of_the_run() {
             let from = Time(seconds * 1_000_000);
             Edit::Fault(None, Some(Fault { kind, node: node.to_owned(), from, to: None }))
         };
-        let config = edited_template(1, &[fault_at(15)]);
-        assert!(apply_edit(&config, &Edit::set_from_text("until", "16s")).is_ok(), "{kind:?}");
+        let scenario = edited_template(1, &[fault_at(15)]);
+        assert!(apply_edit(&scenario, &Edit::set_from_text("until", "16s")).is_ok(), "{kind:?}");
 
-        let shortened = apply_edit(&config, &Edit::set_from_text("until", "15s"));
+        let shortened = apply_edit(&scenario, &Edit::set_from_text("until", "15s"));
         let late = apply_edit(&edited_template(1, &[]), &fault_at(60));
         for error in [shortened.unwrap_err(), late.unwrap_err()] {
             assert!(error.message.contains("would not happen"), "{kind:?}: {}", error.message);
@@ -333,12 +336,12 @@ fn no_edit_leaves_a_fault_after_the_end_of_the_run() {
 #[test]
 fn a_run_that_ends_before_its_fault_has_no_result() {
     let result = |until: &str| {
-        let config = edited_template(0, &[crash_at("server1", 15)]);
-        let config = config.into_overridden(&[("until", until)]).unwrap();
-        let mut player = crate::player::Player::new(config.clone()).unwrap();
+        let scenario = edited_template(0, &[crash_at("server1", 15)]);
+        let scenario = scenario.into_overridden(&[("until", until)]).unwrap();
+        let mut player = crate::player::Player::new(scenario.clone()).unwrap();
         player.set_records_system(true);
         let frame = player.frame_after_lookahead();
-        let system = TieredSystem::from_config(config);
+        let system = TieredSystem::from_scenario(scenario);
         RunOutcome::measure(&system, frame.system().unwrap()).unwrap().current
     };
     assert!(result("15s").is_none());

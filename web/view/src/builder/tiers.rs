@@ -6,46 +6,38 @@ use super::fault::Fault;
 use super::setting::quoted;
 use super::system::{TIER_LABEL, Tier, TieredSystem, is_builder_service};
 use switchyard_api::scenario::{
-    Autoscale, Call, Input, Intervention, RunConfig, Scenario, Shared, Source, SourceAdditions,
-    from_text,
+    Autoscale, Call, Input, LoadChange, Scenario, Shared, Source, from_text,
 };
 
 /// The value of every node label that the builder creates.
 const TIER_LABEL_VALUE: &str = "member";
 
-/// Sets the calls of `source`, using the oldest scenario syntax that can express them.
-pub(super) fn set_calls(config: &mut RunConfig, source: usize, mut calls: Vec<Call>) {
+/// Sets the calls of `source`, in their shortest form.
+pub(super) fn set_calls(scenario: &mut Scenario, source: usize, mut calls: Vec<Call>) {
     // A call is always made once the call to its cache is gone.
     let classes: Vec<_> = calls.iter().map(|call| call.class.clone()).collect();
     for call in &mut calls {
         call.on_miss.take_if(|cache| !classes.contains(cache));
     }
-    config.edit_source(source, |source, additions| {
-        source.calls = calls.first().map(|call| call.class.clone());
-        // Only a task that makes calls can occupy its worker while it waits for them.
-        additions.holds_worker &= !calls.is_empty();
-        additions.calls = if matches!(&calls[..], [only] if *only == Call::to(&only.class)) {
-            Vec::new()
-        } else {
-            calls
-        };
-    });
+    let edited = &mut scenario.workload[source];
+    // Only a task that makes calls can occupy its worker while it waits for them.
+    edited.holds_worker &= !calls.is_empty();
+    edited.calls = None;
 
     // A further source of a class has the calls of the first, unless it declines them.
-    if classes.is_empty() && !config.additions.calls(&config.scenario, source).is_empty() {
-        config.edit_source(source, |_, additions| additions.empty_lists.calls = true);
+    if !calls.is_empty() || !scenario.calls_of(source).is_empty() {
+        scenario.workload[source].calls = Some(calls.into());
     }
 }
 
 /// Replaces each call to `class` with the calls that `replacement` returns for it.
-fn replace_calls(config: &mut RunConfig, class: &str, replacement: &dyn Fn(Call) -> Vec<Call>) {
-    for source in 0..config.scenario.workload.len() {
-        // The `additions` are the scenario keys added after the first release.
-        let calls = config.additions.calls(&config.scenario, source);
+fn replace_calls(scenario: &mut Scenario, class: &str, replacement: &dyn Fn(Call) -> Vec<Call>) {
+    for source in 0..scenario.workload.len() {
+        let calls = scenario.calls_of(source).to_vec();
         if calls.iter().any(|call| call.class == class) {
             let replace =
                 |call: Call| if call.class == class { replacement(call) } else { vec![call] };
-            set_calls(config, source, calls.into_iter().flat_map(replace).collect());
+            set_calls(scenario, source, calls.into_iter().flat_map(replace).collect());
         }
     }
 }
@@ -67,10 +59,13 @@ fn tidy_labels(scenario: &mut Scenario) {
     };
     for source in workload.iter_mut() {
         let is_everywhere = |key: String| nodes.iter().all(|spec| spec.labels.contains_key(&key));
-        source.nodes.retain(|selector| !key_of(selector).is_some_and(is_everywhere));
+        if let Some(selectors) = source.nodes.as_mut().filter(|selectors| !selectors.is_empty()) {
+            selectors.retain(|selector| !key_of(selector).is_some_and(is_everywhere));
+            source.nodes.take_if(|selectors| selectors.is_empty());
+        }
     }
 
-    let selected = workload.iter().flat_map(|source| &source.nodes).filter_map(key_of);
+    let selected = workload.iter().flat_map(Source::listed_nodes).filter_map(key_of);
     let used_keys: Vec<_> =
         selected.chain(services.iter().flat_map(|it| it.node_selector.keys().cloned())).collect();
     for spec in nodes {
@@ -84,46 +79,41 @@ pub(super) fn pin_to_present_nodes(scenario: &mut Scenario, system: &TieredSyste
     for tier in system.tiers.iter().filter(|tier| tier.runs_on_every_node) {
         let selector = format!("{}={TIER_LABEL_VALUE}", add_tier_label(scenario, tier));
         for source in &tier.sources {
-            scenario.workload[*source].nodes = vec![selector.clone()];
+            scenario.workload[*source].nodes = Some(vec![selector.clone()]);
         }
     }
 }
 
 /// Swaps the settings for external requests, such as arrivals and think time, between the source at
 /// `index` and an `other` source that is not in the workload.
-pub(super) fn swap_clients(
-    config: &mut RunConfig,
-    index: usize,
-    other: &mut Source,
-    other_additions: &mut SourceAdditions,
-) {
+pub(super) fn swap_clients(scenario: &mut Scenario, index: usize, other: &mut Source) {
     use std::mem::swap;
-    config.edit_source(index, |source, additions| {
-        swap(&mut source.arrivals, &mut other.arrivals);
-        swap(&mut source.limit, &mut other.limit);
-        swap(&mut source.start, &mut other.start);
-        swap(&mut source.end, &mut other.end);
-        swap(&mut source.clients, &mut other.clients);
-        swap(&mut source.think, &mut other.think);
-        swap(&mut additions.arrivals, &mut other_additions.arrivals);
-        swap(&mut additions.on_crash, &mut other_additions.on_crash);
-    });
+    let source = &mut scenario.workload[index];
+
+    swap(&mut source.arrivals, &mut other.arrivals);
+    swap(&mut source.limit, &mut other.limit);
+    swap(&mut source.start, &mut other.start);
+    swap(&mut source.end, &mut other.end);
+    swap(&mut source.clients, &mut other.clients);
+    swap(&mut source.think, &mut other.think);
+
+    swap(&mut source.on_crash, &mut other.on_crash);
 }
 
 /// Removes `source`, with the nodes and faults that belong only to it. Its callers inherit its
 /// calls. If it has no callers, its first callee inherits its clients, unless that callee has
 /// arrivals of its own.
-pub(super) fn remove(config: &mut RunConfig, system: &TieredSystem, source: usize) {
+pub(super) fn remove(scenario: &mut Scenario, system: &TieredSystem, source: usize) {
     let index = system.tier_of(source);
     let tier = &system.tiers[index];
     let is_whole_tier = tier.sources.len() == 1;
     if is_whole_tier {
-        set_autoscaler(config, tier, false);
+        set_autoscaler(scenario, tier, false);
     }
 
     let class = system.scenario().workload[source].class.clone();
-    let calls = config.additions.calls(system.scenario(), source);
-    replace_calls(config, &class, &|outer| {
+    let calls = scenario.calls_of(source).to_vec();
+    replace_calls(scenario, &class, &|outer| {
         // The work behind a queue goes with it, unless that would leave a tier without callers.
         let kept = system
             .calls(source)
@@ -137,18 +127,17 @@ pub(super) fn remove(config: &mut RunConfig, system: &TieredSystem, source: usiz
         inner
     });
 
-    let (mut old, mut old_additions) = config.remove_source(source);
-    let heir = config.scenario.workload.iter().position(|it| {
+    let mut old = scenario.workload.remove(source);
+    let heir = scenario.workload.iter().position(|it| {
         it.arrivals.is_none() && calls.first().is_some_and(|call| call.class == it.class)
     });
     if let Some(heir) = heir
         && is_whole_tier
         && system.graph.depths[source] == 0
     {
-        swap_clients(config, heir, &mut old, &mut old_additions);
+        swap_clients(scenario, heir, &mut old);
     }
 
-    let scenario = &mut config.scenario;
     scenario.script.retain(|step| with_class_renamed(&step.input, &class, &class).is_none());
 
     let others = || {
@@ -180,40 +169,40 @@ pub(super) fn remove_at<T>(items: &mut Vec<T>, indexes: &[usize]) {
     items.retain(|_| counter.next().is_some_and(|index| !indexes.contains(&index)));
 }
 
-/// Returns `input` for the class `new`, if it is an intervention that names the class `old`.
+/// Returns `input` for the class `new`, if it is a flush or a change of the load that names the class `old`.
 fn with_class_renamed(input: &Input, old: &str, new: &str) -> Option<Input> {
-    match input.intervention()? {
-        Intervention::FlushCache(class) if class == old => {
-            Some(Intervention::FlushCache(new).into())
-        }
-        Intervention::SetLoad { percent, class: Some(class) } if class == old => {
-            Some(Intervention::SetLoad { percent, class: Some(new) }.into())
+    match input {
+        Input::Flush(class) if class == old => Some(Input::Flush(new.to_owned())),
+        Input::SetLoad(change) if change.class.as_deref() == Some(old) => {
+            Some(Input::SetLoad(LoadChange {
+                percent: change.percent,
+                class: Some(new.to_owned()),
+            }))
         }
         _ => None,
     }
 }
 
 /// Renames the task class of `source`, and the node group of the same name.
-pub(super) fn rename(config: &mut RunConfig, source: usize, new: &str) {
-    let old = config
-        .edit_source(source, |source, _| std::mem::replace(&mut source.class, new.to_owned()));
-    for added in &mut config.additions.workload {
-        let in_calls = added.calls.iter_mut().filter_map(|call| call.on_miss.as_mut());
-        for name in in_calls.chain(&mut added.tier).filter(|name| **name == old) {
+pub(super) fn rename(scenario: &mut Scenario, source: usize, new: &str) {
+    let old = std::mem::replace(&mut scenario.workload[source].class, new.to_owned());
+    for other in &mut scenario.workload {
+        let calls = other.calls.as_deref_mut().unwrap_or_default();
+        let in_calls = calls.iter_mut().filter_map(|call| call.on_miss.as_mut());
+        for name in in_calls.chain(&mut other.tier).filter(|name| **name == old) {
             new.clone_into(name);
         }
     }
-    for step in &mut config.scenario.script {
+    for step in &mut scenario.script {
         if let Some(input) = with_class_renamed(&step.input, &old, new) {
             step.input = input;
         }
     }
-    replace_calls(config, &old, &|mut call| {
+    replace_calls(scenario, &old, &|mut call| {
         new.clone_into(&mut call.class);
         vec![call]
     });
 
-    let scenario = &mut config.scenario;
     if let Some(mut autoscale) = scenario.autoscale.as_deref().cloned() {
         for scaler in autoscale.services.iter_mut().filter(|it| it.class == old) {
             new.clone_into(&mut scaler.class);
@@ -235,7 +224,7 @@ pub(super) fn rename(config: &mut RunConfig, source: usize, new: &str) {
 
     let mut selectors = Vec::new();
     for source in &mut scenario.workload {
-        selectors.extend(&mut source.nodes);
+        selectors.extend(source.nodes.iter_mut().flatten());
     }
     for step in &mut scenario.script {
         match &mut step.input {
@@ -254,8 +243,7 @@ pub(super) fn rename(config: &mut RunConfig, source: usize, new: &str) {
 
 /// Turns autoscaling of `tier` on or off. An autoscaled tier is served by containers, one per node,
 /// and the autoscaler starts as many as the load needs.
-pub(super) fn set_autoscaler(config: &mut RunConfig, tier: &Tier, is_on: bool) {
-    let scenario = &mut config.scenario;
+pub(super) fn set_autoscaler(scenario: &mut Scenario, tier: &Tier, is_on: bool) {
     let mut autoscale: Autoscale = scenario.autoscale.as_deref().cloned().unwrap_or_default();
     match (tier.autoscaler, tier.sources.first(), tier.groups.first()) {
         (Some(index), ..) if !is_on => {
@@ -267,13 +255,12 @@ pub(super) fn set_autoscaler(config: &mut RunConfig, tier: &Tier, is_on: bool) {
             {
                 scenario.services.retain(|service| service.name != name);
             } else {
-                config.edit_source(tier.sources[0], |_, added| added.served_by = Some(name));
+                scenario.workload[tier.sources[0]].served_by = Some(name);
             }
-            tidy_labels(&mut config.scenario);
+            tidy_labels(scenario);
         }
         (None, Some(&source), Some(&group)) if is_on => {
-            let existing_service = config.edit_source(source, |_, added| added.served_by.take());
-            let scenario = &mut config.scenario;
+            let existing_service = scenario.workload[source].served_by.take();
             let class = quoted(&scenario.workload[source].class);
             let replicas = tier.workers.len();
             let name = existing_service.as_deref().map_or_else(|| class.clone(), quoted);
@@ -296,5 +283,5 @@ pub(super) fn set_autoscaler(config: &mut RunConfig, tier: &Tier, is_on: bool) {
         _ => return,
     }
 
-    config.scenario.autoscale = (autoscale != Autoscale::default()).then(|| autoscale.into());
+    scenario.autoscale = (autoscale != Autoscale::default()).then(|| autoscale.into());
 }

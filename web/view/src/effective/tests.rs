@@ -38,23 +38,23 @@ fn values(key: PolicyKey) -> [&'static str; 2] {
     }
 }
 
-fn config(overrides: &[(&str, &str)]) -> RunConfig {
-    RunConfig::parse_with(ONE_SOURCE, overrides).unwrap()
+fn scenario(overrides: &[(&str, &str)]) -> Scenario {
+    Scenario::parse_with(ONE_SOURCE, overrides).unwrap()
 }
 
 /// Returns the scenario with `value` under `policies`, and with `value` on its source.
-fn variants(key: PolicyKey, value: &str) -> [RunConfig; 2] {
-    [None, Some(0)].map(|origin| config(&[(&key.path(origin), value)]))
+fn variants(key: PolicyKey, value: &str) -> [Scenario; 2] {
+    [None, Some(0)].map(|origin| scenario(&[(&key.path(origin), value)]))
 }
 
-fn main_policies(config: &RunConfig) -> Policies {
-    Model::new(config).main_policies()
+fn main_policies(scenario: &Scenario) -> Policies {
+    Model::new(scenario).main_policies()
 }
 
 /// Returns the picture, the captions and the values of the policy menus at the time `at`.
-fn shown(config: RunConfig, at: Time) -> [String; 5] {
+fn shown(scenario: Scenario, at: Time) -> [String; 5] {
     const SIZE: [f64; 2] = [1344.0, 560.0];
-    let mut player = Player::new(config).unwrap();
+    let mut player = Player::new(scenario).unwrap();
     player.seek(at);
     let frame = player.frame();
 
@@ -73,18 +73,18 @@ fn shown(config: RunConfig, at: Time) -> [String; 5] {
     ]
 }
 
-fn assert_knob_changes(name: &str, config: &RunConfig) {
-    let Some(knob) = Knob::for_config(config, Lang::En) else { return };
+fn assert_knob_changes(name: &str, scenario: &Scenario) {
+    let Some(knob) = Knob::for_scenario(scenario, Lang::En) else { return };
     let stride = if knob.is_numeric { switchyard_support::scope::quick_or_full(6, 1) } else { 1 };
     for (index, choice) in knob.choices.iter().enumerate().step_by(stride) {
         let context = format!("{name}: {}", choice.label);
         let mut changed =
-            choice.apply_to(config).unwrap_or_else(|error| panic!("{context}: {error}"));
+            choice.apply_to(scenario).unwrap_or_else(|error| panic!("{context}: {error}"));
 
         // Every value removes these two keys, so they do not count as a change.
-        changed.scenario.expect.clone_from(&config.scenario.expect);
-        changed.scenario.lanes.clone_from(&config.scenario.lanes);
-        assert_eq!(changed == *config, index == knob.chosen, "{context}");
+        changed.expect.clone_from(&scenario.expect);
+        changed.lanes.clone_from(&scenario.lanes);
+        assert_eq!(changed == *scenario, index == knob.chosen, "{context}");
     }
 }
 
@@ -92,7 +92,7 @@ fn assert_knob_changes(name: &str, config: &RunConfig) {
 fn a_policy_is_shown_alike_wherever_it_is_set() {
     for &key in PolicyKey::ALL {
         for at in [Time(10_000_000), Time::NEVER] {
-            let [global, local] = variants(key, values(key)[0]).map(|config| shown(config, at));
+            let [global, local] = variants(key, values(key)[0]).map(|scenario| shown(scenario, at));
             for (global, local) in global.iter().zip(&local) {
                 assert_eq!(global, local, "{key:?} at {at:?}");
             }
@@ -103,13 +103,14 @@ fn a_policy_is_shown_alike_wherever_it_is_set() {
 #[test]
 fn a_knob_has_the_same_values_and_effects_wherever_a_policy_is_set() {
     for &key in PolicyKey::ALL {
-        let configs = variants(key, values(key)[0]);
-        let [knob, local_knob] = configs.each_ref().map(|it| Knob::for_config(it, Lang::En));
+        let scenarios = variants(key, values(key)[0]);
+        let [knob, local_knob] = scenarios.each_ref().map(|it| Knob::for_scenario(it, Lang::En));
         assert_eq!(knob, local_knob, "{key:?}");
 
         for choice in knob.iter().flat_map(|knob| &knob.choices) {
-            let [global, local] =
-                configs.each_ref().map(|config| main_policies(&choice.apply_to(config).unwrap()));
+            let [global, local] = scenarios
+                .each_ref()
+                .map(|scenario| main_policies(&choice.apply_to(scenario).unwrap()));
             assert_eq!(global, local, "{key:?}: {}", choice.label);
         }
     }
@@ -120,8 +121,8 @@ fn a_lane_runs_its_policy_wherever_the_scenario_sets_it() {
     for &key in PolicyKey::ALL {
         let [originals, others] = values(key).map(|value| variants(key, value));
         let choices = [&originals[1], &others[1]].map(|it| LaneChoice::from_model(&Model::new(it)));
-        for config in &originals {
-            let lanes = LaneSessions::new(config, &choices).unwrap().snapshots();
+        for scenario in &originals {
+            let lanes = LaneSessions::new(scenario, &choices).unwrap().snapshots();
             for (lane, choice) in lanes.iter().zip(&choices) {
                 assert_eq!(lane.session().model().main_policies(), choice.policies, "{key:?}");
             }
@@ -137,8 +138,8 @@ fn a_menu_edits_the_source_only_if_that_sets_the_policy() {
         let current = main_policies(&originals[0]);
         let input = main_policies(&expected).inputs().find(|it| current.is_changed_by(it)).unwrap();
 
-        let [global, local] = originals
-            .map(|config| config_for_input(&Session::from_config(config).unwrap(), &input));
+        let [global, local] =
+            originals.map(|scenario| scenario_for_input(&Session::new(scenario).unwrap(), &input));
         assert!(global.is_none(), "{key:?}");
         assert_eq!(local.unwrap().unwrap().to_yaml(), expected.to_yaml(), "{key:?}");
     }
@@ -155,39 +156,39 @@ workload:
   - {class: web, nodes: [a], queue: lifo, arrivals: {poisson: {rate: 2}}, service: {fixed: 10ms}}
   - {class: db, nodes: [b], queue: lifo, arrivals: {poisson: {rate: 1}}, service: {fixed: 10ms}}
 ";
-    let session = Session::from_config(RunConfig::parse(text).unwrap()).unwrap();
+    let session = Session::new(Scenario::parse(text).unwrap()).unwrap();
     let input = Input::SetQueue(from_text("fcfs").unwrap());
-    let changed = config_for_input(&session, &input).unwrap().unwrap();
+    let changed = scenario_for_input(&session, &input).unwrap().unwrap();
 
     let model = Model::new(&changed);
     let queues: Vec<_> = model.sources().map(|source| source.queue().value.key()).collect();
     assert_eq!(queues, ["fcfs", "fcfs", "lifo"]);
 
     // The script editor and its rivals change the same sources.
-    let scenario = session.config().scenario.clone();
+    let scenario = session.scenario().clone();
     assert_eq!(
-        with_policy_from(session.config(), scenario, Role::Queue).additions,
-        changed.additions
+        with_policy_from(session.scenario(), scenario, Role::Queue).workload,
+        changed.workload
     );
 }
 
 #[test]
 fn the_knob_of_each_builtin_scenario_changes_it() {
-    for (key, _) in builtin::ALL_SCENARIOS {
-        assert_knob_changes(key, &builtin::config(key).unwrap());
+    for (key, _) in builtin::SCENARIOS {
+        assert_knob_changes(key, &builtin::scenario(key).unwrap());
     }
 }
 
 #[test]
 fn a_table_of_rates_has_no_slider_for_a_poisson_rate() {
-    let knob = Knob::for_config(&RunConfig::parse(STAND_INS[0]).unwrap(), Lang::En).unwrap();
+    let knob = Knob::for_scenario(&Scenario::parse(STAND_INS[0]).unwrap(), Lang::En).unwrap();
     assert_eq!(knob.label, Lang::En.translate(Text::QueueDiscipline));
 }
 
 #[test]
 fn the_knob_of_a_scenario_with_a_stand_in_changes_it() {
     for text in STAND_INS {
-        assert_knob_changes(text, &RunConfig::parse(text).unwrap());
+        assert_knob_changes(text, &Scenario::parse(text).unwrap());
     }
 }
 
@@ -237,7 +238,7 @@ autoscale:
 #[test]
 fn a_lane_in_a_link_means_the_same_to_the_page_and_the_command_line() {
     for &key in PolicyKey::ALL.iter() {
-        let [before, after] = values(key).map(|value| config(&[(&key.path(Some(0)), value)]));
+        let [before, after] = values(key).map(|value| scenario(&[(&key.path(Some(0)), value)]));
         let wanted = main_policies(&after);
         let (defaults, overrides) =
             LaneChoice::new(wanted.clone(), Vec::new()).to_link(&Model::new(&before));
@@ -254,8 +255,8 @@ fn a_lane_in_a_link_means_the_same_to_the_page_and_the_command_line() {
 #[test]
 fn a_declared_lane_keeps_its_changes_beyond_the_policies() {
     let lanes = "['queue=lifo,nodes.0.count=5', 'workload.0.queue=sjf,workload.0.threads=2']";
-    let config = config(&[("lanes", lanes)]);
-    let choices = LaneChoice::declared_in(&config);
+    let scenario = scenario(&[("lanes", lanes)]);
+    let choices = LaneChoice::declared_in(&scenario);
 
     let expected = [("lifo", "nodes.0.count", "5"), ("sjf", "workload.0.threads", "2")];
     assert_eq!(choices.len(), expected.len());
@@ -264,25 +265,25 @@ fn a_declared_lane_keeps_its_changes_beyond_the_policies() {
         assert_eq!(choice.overrides, [(path.to_owned(), value.to_owned())]);
     }
 
-    let settings = crate::race::lane_settings(&config, &choices);
-    let lanes = switchyard_api::race::lane_configs(&config, &settings).unwrap();
-    assert_eq!(lanes[0].config.scenario.nodes[0].count, 5);
+    let settings = crate::race::lane_settings(&scenario, &choices);
+    let lanes = switchyard_api::race::lanes(&scenario, &settings).unwrap();
+    assert_eq!(lanes[0].scenario.nodes[0].count, 5);
 }
 
 #[test]
 fn the_policies_of_a_lane_in_a_link_do_not_replace_those_of_a_source() {
-    let config = config(&[("workload.0.queue", "lifo")]);
-    let policies = join_policies(&config, Policies::default(), &[]).unwrap();
+    let scenario = scenario(&[("workload.0.queue", "lifo")]);
+    let policies = join_policies(&scenario, Policies::default(), &[]).unwrap();
     assert_eq!(policies.queue.key(), "lifo");
 }
 
 #[test]
 fn a_removed_timeout_does_not_return_with_an_earlier_input() {
     let script = "[{at: 1s, set_client: {timeout: 1s, cancel: true}}]";
-    let config = config(&[("workload.0.timeout", "1s"), ("script", script)]);
-    let session = Session::from_config(config).unwrap();
+    let scenario = scenario(&[("workload.0.timeout", "1s"), ("script", script)]);
+    let session = Session::new(scenario).unwrap();
 
     let input = Input::SetClient(from_text("{cancel: true}").unwrap());
-    let changed = config_for_input(&session, &input).unwrap().unwrap();
-    assert_eq!(changed.scenario.script[0].input, input);
+    let changed = scenario_for_input(&session, &input).unwrap().unwrap();
+    assert_eq!(changed.script[0].input, input);
 }

@@ -14,6 +14,7 @@ use switchyard_api::clock::{Duration, Time};
 use switchyard_api::export::ndjson::NdjsonWriter;
 use switchyard_api::ids::Seq;
 use switchyard_api::scenario::Input;
+use switchyard_api::scenario::from_text;
 use switchyard_api::session::Session;
 use switchyard_api::trace::Sink;
 
@@ -62,7 +63,7 @@ pub fn parse_command(verb: &str, argument: &str) -> Result<HostCommand, String> 
             .map_err(|error| format!("seek: {error}")),
         "vary" => Ok(HostCommand::LoadVariant(argument.to_owned())),
         "theme" => Ok(HostCommand::Theme(Theme::from_key(argument))),
-        "act" => Input::parse_action(argument)
+        "act" => from_text::<Input>(argument)
             .map(|input| HostCommand::ApplyInput(Box::new(input)))
             .map_err(|error| format!("act: {error}")),
         other => Err(format!(
@@ -158,12 +159,12 @@ mod tests {
     }
 
     fn new_player(key: &str) -> Player {
-        Player::new(switchyard_api::builtin::config(key).unwrap()).unwrap()
+        Player::new(switchyard_api::builtin::scenario(key).unwrap()).unwrap()
     }
 
     #[test]
     fn a_cache_can_be_flushed() {
-        let flush = switchyard_api::scenario::Intervention::FlushCache("cache").into();
+        let flush = Input::Flush("cache".to_owned());
         assert_eq!(
             parse_command("act", "flush: cache"),
             Ok(HostCommand::ApplyInput(Box::new(flush)))

@@ -170,7 +170,7 @@ fn fixed_timeout(frame: &Frame) -> Option<Duration> {
     // A run that can change its detector has the current policies in its view.
     let policies = match &frame.view.metrics.resilience {
         Some(resilience) => &resilience.policies,
-        None => session.model().default_policies(),
+        None => &session.model().policies,
     };
     if policies.detector.is_some() { None } else { Some(policies.detect.as_ref()?.timeout) }
 }

@@ -5,7 +5,7 @@ use switchyard_api::clock::Time;
 use switchyard_api::diagnosis::{
     Budget, Cause, CauseKind, Diagnosis, SIMULTANEOUS, confirm_causes,
 };
-use switchyard_api::scenario::RunConfig;
+use switchyard_api::scenario::Scenario;
 use switchyard_text::{Language, Text};
 
 /// The result of the experiments for one missed goal.
@@ -29,9 +29,9 @@ pub struct Confirmation {
 
 impl Confirmation {
     /// Runs the experiments for all goals that `config` misses. That may take many seconds.
-    pub fn all(config: &RunConfig) -> Vec<Self> {
+    pub fn all(scenario: &Scenario) -> Vec<Self> {
         let mut confirmations = Vec::new();
-        for verdict in confirm_causes(config, Budget::default()) {
+        for verdict in confirm_causes(scenario, Budget::default()) {
             let causes = &verdict.causes;
             let changes = || causes.iter().flat_map(|cause| &cause.changes);
             let headline = |language: Language| {

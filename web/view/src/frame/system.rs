@@ -6,7 +6,7 @@ use std::rc::Rc;
 use std::sync::Arc;
 use switchyard_api::clock::Time;
 use switchyard_api::diagnosis::{Diagnosis, Goal};
-use switchyard_api::scenario::RunConfig;
+use switchyard_api::scenario::Scenario;
 use switchyard_api::session::{BranchId, Session};
 use switchyard_api::spans::SpanTree;
 use switchyard_api::system::{RequestSample, SystemHistory, Window};
@@ -16,7 +16,7 @@ use switchyard_api::world::World;
 /// The recorded run of one design. Frames share it until more of the run is known.
 pub struct SystemRun {
     /// The scenario, with the user's inputs in its script.
-    pub config: Rc<RunConfig>,
+    pub scenario: Rc<Scenario>,
     /// The scenario's goals.
     pub goals: Vec<Goal>,
     /// The history of the whole run once it has been simulated ahead, and otherwise at least up to

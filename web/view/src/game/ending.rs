@@ -7,7 +7,7 @@ use switchyard_api::clock::{Duration, Time};
 use switchyard_api::consensus::raft::Why;
 use switchyard_api::consensus::{DecisionKind, Role};
 use switchyard_api::race::Setting;
-use switchyard_api::scenario::RunConfig;
+use switchyard_api::scenario::Scenario;
 use switchyard_api::session::{Session, Watch};
 use switchyard_api::trace::{Event, EventKind};
 
@@ -46,8 +46,8 @@ impl Game {
         let reached_count = with_rule.grade(&moves).ok()?.reached.len();
         let prevented_goal = (reached_count < self.grade.reached.len()).then_some(reached_count);
 
-        let with_rule = self.decisions(with_rule.config());
-        let without_rule = self.decisions(self.assignment.config());
+        let with_rule = self.decisions(with_rule.scenario().clone());
+        let without_rule = self.decisions(self.assignment.scenario().clone());
         let difference = first_difference(with_rule, without_rule).map(|(event, has_rule)| {
             let move_index = moves.iter().rposition(|step| step.at <= event.at).unwrap_or(0);
             Difference { event, has_rule, move_index }
@@ -61,8 +61,8 @@ impl Game {
     pub fn ending_player(&self, ending: Option<&Ending>) -> Player {
         let level = self.level();
         let won_at = self.now();
-        let config = level.with_repairs(self.assignment.config(), won_at + Duration(1));
-        let Ok(mut session) = self.replay_in(config) else { return self.waiting_player() };
+        let scenario = level.with_repairs(self.assignment.scenario().clone(), won_at + Duration(1));
+        let Ok(mut session) = self.replay_in(scenario) else { return self.waiting_player() };
 
         let Some(Ending { difference, .. }) = ending else {
             if level.repairs.is_empty() {
@@ -92,11 +92,11 @@ impl Game {
 
     /// Returns the decisions in the run of `config` with the moves, from the first move to the win.
     /// The moves join the script, where one that the run rejects has no effect.
-    fn decisions(&self, mut config: RunConfig) -> Vec<Event> {
+    fn decisions(&self, mut scenario: Scenario) -> Vec<Event> {
         let moves = self.moves();
         let start = moves.first().map_or(Time::NEVER, |step| step.at);
-        config.scenario.script.extend(moves);
-        let Ok(mut session) = Session::from_config(config) else { return Vec::new() };
+        scenario.script.extend(moves);
+        let Ok(mut session) = Session::new(scenario) else { return Vec::new() };
         session.seek(self.now());
 
         let decisions = session.trace().iter().filter(|it| it.at >= start && is_decision(it));

@@ -188,7 +188,7 @@ pub fn availability_cell(lane: &Frame, lang: Lang) -> Cell {
 }
 
 fn has_probe(lane: &Frame) -> bool {
-    lane.session().model().compare().as_ref().is_some_and(|compare| !compare.probe.is_zero())
+    lane.session().model().compare.as_ref().is_some_and(|compare| !compare.probe.is_zero())
 }
 
 /// Returns the phases of the failover since the last fault of the lane's leader.
@@ -223,7 +223,7 @@ pub fn write_cost(lane: &Frame, lanes: &[Frame], lang: Lang) -> Option<WriteCost
 
     let round_trips = format_decimal(probe.round_trips, 1);
     let mut labels = vec![lang.translate_with(Text::LaneWriteLatency, &[&round_trips])];
-    for (param, value) in lane.session().model().control().as_ref()?.params() {
+    for (param, value) in lane.session().model().control.as_ref()?.params() {
         if let ("sync", Value::Duration(sync)) = (param.key, value)
             && !sync.is_zero()
             && !has_changed_disk(lane)
@@ -249,7 +249,7 @@ fn disk_writes_per_replica(lane: &Frame) -> f64 {
 /// Returns whether a step so far has changed a disk's speed, so that no one time holds for all.
 fn has_changed_disk(lane: &Frame) -> bool {
     let session = lane.session();
-    let mut steps = session.model().script().iter().chain(session.inputs());
+    let mut steps = session.model().script.iter().chain(session.inputs());
     steps.any(|step| step.at <= lane.view.now && matches!(step.input, Input::SlowDisk { .. }))
 }
 
@@ -385,7 +385,7 @@ pub fn cost_rows(lanes: &[Frame], lang: Lang) -> Vec<Row> {
         let timeout = lane
             .session()
             .model()
-            .compare()
+            .compare
             .as_ref()
             .map(|it| format_short_time(it.timeout.as_secs_f64()));
         let note = timeout
@@ -430,13 +430,13 @@ pub fn conditions_text(run: &Frame, lang: Lang) -> String {
     let session = run.session();
     let scenario = session.model();
     let latency = scenario
-        .network()
+        .network
         .latency
         .as_ref()
         .map_or(Duration::from_millis(1), |latency| latency.mean());
     let mut sentences =
         vec![lang.translate_with(Text::SameNetworkNote, &[&format_duration(latency)])];
-    if let Some(compare) = scenario.compare()
+    if let Some(compare) = &scenario.compare
         && !compare.probe.is_zero()
     {
         sentences.push(lang.translate_with(
@@ -446,11 +446,8 @@ pub fn conditions_text(run: &Frame, lang: Lang) -> String {
     }
 
     let mut times: Vec<(String, Vec<String>)> = Vec::new();
-    for (control, name) in scenario
-        .written_scenario()
-        .compared_protocols()
-        .iter()
-        .zip(protocol_names(&run.protocol_frames, lang))
+    for (control, name) in
+        scenario.compared_protocols().iter().zip(protocol_names(&run.protocol_frames, lang))
     {
         for (param, value) in control.params() {
             let Value::Duration(time) = value else { continue };
@@ -518,8 +515,8 @@ mod tests {
             control: {raft: {nodes: 3, pre_vote: false, check_quorum: false}}, \
             compare: {with: [multi_paxos]}, script: [{at: 0s, timeout: n1}, \
             {at: 600ms, crash: leader}, {at: 2s, crash: follower}, {at: 6s, restart: n1}]}";
-        let config = switchyard_api::scenario::RunConfig::parse(text).unwrap();
-        let mut player = Player::new(config).unwrap();
+        let scenario = switchyard_api::scenario::Scenario::parse(text).unwrap();
+        let mut player = Player::new(scenario).unwrap();
         player.seek(Time(9_000_000));
         for lane in player.frame_after_catch_up().protocol_frames.iter() {
             assert!((4.0..5.0).contains(&recovery_seconds(lane)));

@@ -27,7 +27,7 @@ fn every_caption_agrees_with_its_frame_and_can_be_read() {
     let mut failures = Vec::new();
     let mut frame_count = 0;
     let mut wrong_count = 0;
-    for (key, _) in builtin::ALL_SCENARIOS.iter() {
+    for (key, _) in builtin::SCENARIOS.iter() {
         let mut errors = Vec::new();
         let mut flicker = FlickerMeter::default();
         play(key, seconds, |stage, shown| {
@@ -59,7 +59,7 @@ fn play(key: &str, seconds: u64, mut visit: impl FnMut(&Stage, &StageCaption)) {
     player.set_playback_options(adapts_speed, timeline_grows, is_presenting);
     player.set_ghost_enabled(true);
     player.set_lookahead_enabled(true);
-    player.set_default_baseline(|config| Contrast::for_builtin(key)?.apply_to(config));
+    player.set_default_baseline(|scenario| Contrast::for_builtin(key)?.apply_to(scenario));
     // Playback speeds up between the highlights, which the lookahead finds.
     player.frame_after_lookahead();
 

@@ -5,7 +5,7 @@ use super::KnobChoice;
 use crate::text::{Lang, Text, policy_name_by_key};
 use switchyard_api::balance::Balance;
 use switchyard_api::queue::Queue;
-use switchyard_api::scenario::RunConfig;
+use switchyard_api::scenario::Scenario;
 use switchyard_api::scenario::model::Model;
 
 /// The setting that a scenario's headline contrasts the scenario with.
@@ -101,13 +101,13 @@ impl Contrast {
     }
 
     /// Returns `config` with the contrasting setting, unless that is invalid for it.
-    pub fn apply_to(self, config: &RunConfig) -> Option<RunConfig> {
+    pub fn apply_to(self, scenario: &Scenario) -> Option<Scenario> {
         let (path, value) = match self {
             Self::Balancer(key) => ("policies.balance", key),
             Self::Discipline(key) => ("policies.queue", key),
             Self::Without { setting, .. } | Self::With { setting, .. } => setting,
         };
-        KnobChoice::new("", path, value).apply_to(config).ok()
+        KnobChoice::new("", path, value).apply_to(scenario).ok()
     }
 }
 
@@ -134,7 +134,7 @@ mod tests {
         let contrast = Contrast::for_builtin(key).unwrap();
         let mut player = player(key);
         player.set_lookahead_enabled(true);
-        player.set_default_baseline(|config| contrast.apply_to(config));
+        player.set_default_baseline(|scenario| contrast.apply_to(scenario));
         let names = contrast.names(player.frame().session().model(), Lang::En);
         (player, Comparison { names, values: None, results: Default::default() })
     }
@@ -217,7 +217,7 @@ mod tests {
     #[test]
     fn compared_totals_cover_the_same_period() {
         let (mut player, comparison) = open("two-choices");
-        let original = player.frame().session().config().scenario.clone();
+        let original = player.frame().session().scenario().clone();
         let random = original.with(&[("policies.balance", "random")]).unwrap();
         let at = Time(7_000_000);
         player.seek(at);

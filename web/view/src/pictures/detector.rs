@@ -198,20 +198,16 @@ fn draw_title(svg: &mut SvgBuilder, area: Area, title: &str) -> Area {
 
 /// Returns the knob: the one scenario setting that the user can adjust in this picture.
 fn knob(model: &Model, lang: Lang) -> Option<Knob> {
-    let Some(redundancy) = model.redundancy() else {
-        let policy = model.detector().as_ref()?;
+    let Some(redundancy) = &model.redundancy else {
+        let policy = model.policies.detector.as_ref()?;
         let (_, key, presets) =
             KEY_PARAMS.iter().find(|(detector, ..)| *detector == policy.key())?;
         return parameter_knob(lang, "detect", policy, key, presets);
     };
 
     let needed = f64::from(redundancy.needed);
-    let count = model.nodes().iter().map(|it| f64::from(it.count)).sum::<f64>();
-    if model.nodes().len() == 1
-        && count >= needed + 2.0
-        && count < 900.0
-        && model.script().is_empty()
-    {
+    let count = model.nodes.iter().map(|it| f64::from(it.count)).sum::<f64>();
+    if model.nodes.len() == 1 && count >= needed + 2.0 && count < 900.0 && model.script.is_empty() {
         let choice = |spares| {
             KnobChoice::new(
                 format_trimmed(spares, 0),
@@ -240,7 +236,7 @@ fn knob(model: &Model, lang: Lang) -> Option<Knob> {
         return Some(Knob::numeric(lang.translate(Text::DetectorNeeded), needed, &presets, choice));
     }
 
-    let current = model.standby().as_ref().map_or("", StandbyPolicy::key);
+    let current = model.policies.standby.as_ref().map_or("", StandbyPolicy::key);
     Some(Knob::categorical(
         lang.translate(Text::StandbyFamily),
         current,

@@ -196,9 +196,9 @@ pub fn draw_metric_line(
 /// `max_count`.
 pub fn listed_tasks<'a>(model: &'a Model, max_count: usize) -> Option<Vec<&'a TaskSpec>> {
     let is_listed =
-        model.sources().all(|source| source.arrivals().is_none() && source.clients().is_none());
+        model.sources().all(|source| source.arrivals.is_none() && source.clients.is_none());
     let tasks: Vec<_> =
-        model.sources().flat_map(|source| source.tasks()).take(max_count + 1).collect();
+        model.workload.iter().flat_map(|source| &source.tasks).take(max_count + 1).collect();
     (is_listed && tasks.len() <= max_count).then_some(tasks)
 }
 

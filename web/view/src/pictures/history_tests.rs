@@ -96,7 +96,7 @@ fn the_violated_invariants_are_those_of_the_events_so_far() {
 }
 
 fn all_texts(frame: &Frame) -> Vec<String> {
-    let picture = Picture::for_config(frame.session().config());
+    let picture = Picture::for_scenario(frame.session().scenario());
     let drawn = RenderedPicture::render(frame, Lang::En, DESKTOP_SIZE);
     let mut texts: Vec<_> = drawn.texts.into_iter().map(|(text, ..)| text).collect();
     texts.extend((picture.describe)(frame, Lang::En));

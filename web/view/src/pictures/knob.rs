@@ -8,7 +8,7 @@ use crate::text::Lang;
 use crate::ticks;
 use switchyard_api::diagnosis::Goal;
 use switchyard_api::scenario::model::Model;
-use switchyard_api::scenario::{RunConfig, ScenarioError, override_pairs};
+use switchyard_api::scenario::{Scenario, ScenarioError, override_pairs};
 use switchyard_api::subject::PictureKind;
 
 /// The label length that fits in two lines of a segmented button, in bytes. A Chinese character
@@ -60,12 +60,12 @@ impl KnobChoice {
     ///
     /// # Errors
     /// Returns an error if the value is invalid for `config`.
-    pub fn apply_to(&self, config: &RunConfig) -> Result<RunConfig, ScenarioError> {
+    pub fn apply_to(&self, scenario: &Scenario) -> Result<Scenario, ScenarioError> {
         if self.overrides.is_empty() {
-            return Ok(config.clone());
+            return Ok(scenario.clone());
         }
 
-        let model = Model::new(config);
+        let model = Model::new(scenario);
         let mut overrides = Vec::new();
         for (path, value) in &self.overrides {
             for path in effective::paths(&model, path) {
@@ -73,19 +73,19 @@ impl KnobChoice {
             }
         }
 
-        let mut config = config.clone();
+        let mut scenario = scenario.clone();
         if !is_design(&model) {
-            config.scenario.expect.clear();
+            scenario.expect.clear();
         }
-        config.scenario.lanes.clear();
-        config.into_overridden(&override_pairs(&overrides))
+        scenario.lanes.clear();
+        scenario.into_overridden(&override_pairs(&overrides))
     }
 }
 
 impl Knob {
     /// Returns the knob of the picture for `config`, if it has one.
-    pub fn for_config(config: &RunConfig, lang: Lang) -> Option<Self> {
-        (Picture::for_config(config).knob)(&Model::new(config), lang)
+    pub fn for_scenario(scenario: &Scenario, lang: Lang) -> Option<Self> {
+        (Picture::for_scenario(scenario).knob)(&Model::new(scenario), lang)
     }
 
     /// Returns the choice at `index` as it appears in a sentence. A number is prefixed with the
@@ -145,7 +145,7 @@ impl Knob {
 /// not a record of what one setting does.
 pub(super) fn is_design(model: &Model) -> bool {
     PictureKind::from_model(model) == PictureKind::System
-        && Goal::all(model.written_scenario()).len() == model.expect().len()
+        && Goal::all(model).len() == model.expect.len()
 }
 
 /// Returns round values strictly between `low` and `high`.

@@ -27,8 +27,8 @@ pub const PICTURE: Picture = Picture {
 /// Returns the picture's knob (its one adjustable setting): that of a disk fault if there is one;
 /// otherwise a log repair rule if the scenario gives initial logs; otherwise the snapshot interval.
 fn knob(model: &Model, lang: Lang) -> Option<Knob> {
-    let control = model.control().as_ref()?;
-    let disk_knob = model.script().iter().enumerate().find_map(|(index, step)| match &step.input {
+    let control = model.control.as_ref()?;
+    let disk_knob = model.script.iter().enumerate().find_map(|(index, step)| match &step.input {
         Input::LyingDisk { node, writes } => {
             let path = format!("script.{index}.lying_disk.writes");
             let label = lang.translate_with(Text::LogsKnobFakedWrites, &[node]);
@@ -41,7 +41,7 @@ fn knob(model: &Model, lang: Lang) -> Option<Knob> {
             ))
         }
         Input::CorruptDisk { .. } => {
-            Some(checksums_knob(model.disks().unwrap_or_default().checksums, lang))
+            Some(checksums_knob(model.disks.unwrap_or_default().checksums, lang))
         }
         _ => None,
     });
@@ -108,7 +108,7 @@ fn repair_knob(model: &Model, control: &ControlPolicy, lang: Lang) -> Option<Kno
         return Some(super::paxos::deliberate_bug_knob(control.key(), bug, lang));
     }
 
-    if model.logs().is_empty() {
+    if model.logs.is_empty() {
         return None;
     }
     let control_config = control.build();
@@ -117,7 +117,7 @@ fn repair_knob(model: &Model, control: &ControlPolicy, lang: Lang) -> Option<Kno
         return None;
     };
 
-    Some(if model.script().iter().any(|step| matches!(step.input, Input::Crash(_))) {
+    Some(if model.script.iter().any(|step| matches!(step.input, Input::Crash(_))) {
         let options =
             [("none", Text::LogsKnobWithNewer), (COMMIT_OLD_TERM, Text::LogsKnobByCounting)];
         choice_knob(

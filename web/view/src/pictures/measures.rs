@@ -2,7 +2,7 @@
 //! picture would lead with another one than the scenario is about.
 
 use crate::text::Text;
-use switchyard_api::builtin::ALL_TITLES;
+use switchyard_api::builtin::TITLES;
 
 /// The keys of scenarios, and the labels of their measures. Each is among the picture's
 /// `outcome_metrics`, and the first one leads the comparison.
@@ -33,6 +33,6 @@ pub const MEASURES: [(&[&str], &[Text]); 9] = [
 
 /// Returns the measures of the built-in scenario with this `title`, which its variants keep.
 pub fn named_measures(title: &str) -> Option<&'static [Text]> {
-    let (key, _) = ALL_TITLES.iter().find(|(_, other)| *other == title)?;
+    let (key, _) = TITLES.iter().find(|(_, other)| *other == title)?;
     MEASURES.iter().find(|(keys, _)| keys.contains(key)).map(|(_, measures)| *measures)
 }

@@ -54,7 +54,7 @@ impl FinalMetrics {
             (Picture::of_kind(final_frame.picture_kind).outcome_metrics)(&reader);
         let mut metrics: Vec<_> = selected_metrics.into_iter().flatten().collect();
 
-        let named = named_measures(final_frame.session().model().title()).unwrap_or_default();
+        let named = named_measures(&final_frame.session().model().title).unwrap_or_default();
         let find = |label: &Text| metrics.iter().find(|metric| metric.label == *label).cloned();
         // A variant of the scenario may lack the measure.
         let is_lead_named = named.first().and_then(find).is_some();
@@ -210,8 +210,8 @@ mod tests {
     /// built-in scenario `key`.
     fn sentences_after_choosing(key: &str, label: &str) -> [String; 2] {
         let mut player = player(key);
-        let original = player.frame().session().config().clone();
-        let knob = Knob::for_config(&original, Lang::En).unwrap();
+        let original = player.frame().session().scenario().clone();
+        let knob = Knob::for_scenario(&original, Lang::En).unwrap();
         let choice = knob.choices.iter().find(|choice| choice.label == label).unwrap();
         player.load_variant(choice.apply_to(&original).unwrap(), original).unwrap();
         // The lookahead simulates the run to its end.

@@ -75,7 +75,7 @@ fn main(svg: &mut SvgBuilder, canvas: &Canvas) -> f64 {
 /// timeouts are random and too long for a duel, it sets the second proposer's start time. Otherwise
 /// it sets the random backoff.
 fn knob(model: &Model, lang: Lang) -> Option<Knob> {
-    let control = model.control().as_ref()?;
+    let control = model.control.as_ref()?;
     if let Some(bug) = control.injected_bug() {
         return Some(deliberate_bug_knob(control.key(), bug, lang));
     }
@@ -87,7 +87,7 @@ fn knob(model: &Model, lang: Lang) -> Option<Knob> {
     let [min_timeout, max_timeout] = params.common.timeout;
 
     let mut starts =
-        model.script().iter().enumerate().filter_map(|(index, step)| match &step.input {
+        model.script.iter().enumerate().filter_map(|(index, step)| match &step.input {
             Input::Timeout(name) => Some((index, step.at, name)),
             _ => None,
         });
@@ -100,7 +100,7 @@ fn knob(model: &Model, lang: Lang) -> Option<Knob> {
             .map(|delay_micros| (first_start + Duration(delay_micros)).0 as f64);
         let presets: Vec<_> = presets
             .into_iter()
-            .filter(|at| model.until().is_none_or(|end| *at < end.0 as f64))
+            .filter(|at| model.until.is_none_or(|end| *at < end.0 as f64))
             .collect();
         let choice = |at: f64| {
             let at = Time(at as u64).since(Time::ZERO);

@@ -68,7 +68,7 @@ fn outcome(metrics: &MetricReader) -> Vec<Option<Metric>> {
     let has_deadlines = has_deadline_results(&view.metrics);
     let has_priorities = view.queue_policy.key == "priority";
     let has_weights = metrics.frame.session().model().sources().any(|source| {
-        source.weight().is_some() || source.tasks().iter().any(|task| task.weight.is_some())
+        source.weight.is_some() || source.tasks.iter().any(|task| task.weight.is_some())
     });
     vec![
         if has_deadlines { metrics.labelled(Text::MetricMissedDeadlines, "missed") } else { None },

@@ -47,7 +47,7 @@ pub fn window_start(frame: &Frame, trace: &Trace) -> Time {
 /// Returns the faults so far in order of start time. Faults of different kinds may overlap.
 pub fn faults(frame: &Frame) -> Vec<Fault> {
     let mut faults = Vec::new();
-    if frame.session().model().errors().as_ref().is_some_and(has_errors) {
+    if frame.session().model().errors.as_ref().is_some_and(has_errors) {
         let first_change =
             frame.periods().find(|it| matches!(it.condition, Condition::ErrorRates { .. }));
         let to = first_change.map(|period| period.from);

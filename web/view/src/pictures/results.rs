@@ -87,7 +87,8 @@ fn lying_disk(run: &Frame, _: &Frame) -> Option<Wording> {
 }
 
 fn swim(run: &Frame, _: &Frame) -> Option<Wording> {
-    let probes = run.session().model().detector().as_ref()?.keyed_values().integer("indirect");
+    let probes =
+        run.session().model().policies.detector.as_ref()?.keyed_values().integer("indirect");
     let text = if probes == 0 { Text::ResultDirectProbes } else { Text::ResultIndirectProbes };
     let metrics = run.view.metrics.detector()?;
     Some((text, vec![format_seconds(metrics.time_to_detect), format_trimmed(metrics.messages, 1)]))
@@ -164,7 +165,7 @@ fn backfilling(run: &Frame, original: &Frame) -> Option<Wording> {
 }
 
 fn gangs(run: &Frame, _: &Frame) -> Option<Wording> {
-    let text = match run.session().model().batch().as_ref()?.gangs {
+    let text = match run.session().model().batch.as_ref()?.gangs {
         GangAdmission::OneByOne => Text::ResultGangDeadlock,
         GangAdmission::Strict => Text::ResultGangsInOrder,
         GangAdmission::Backfill => Text::ResultGangsBackfilled,

@@ -49,7 +49,7 @@ pub fn ring_items(frame: &Frame) -> Vec<owners::RingItem> {
 
 /// Returns the owners of the shards or keys, or `None` if nothing has an owner.
 fn owners_of(frame: &Frame) -> Option<Rc<Owners>> {
-    let has_shards = frame.session().model().data().is_some();
+    let has_shards = frame.session().model().data.is_some();
     if has_shards { shards::owners(frame).map(Rc::new) } else { keys::owners(frame) }
 }
 
@@ -123,7 +123,7 @@ type DrawCard = fn(&mut SvgBuilder, &Canvas, &Owners, Area);
 
 /// Returns the knob: the one scenario setting that the user can adjust from the picture.
 fn knob(model: &Model, lang: Lang) -> Option<Knob> {
-    let Some(sharding) = model.data() else {
+    let Some(sharding) = &model.data else {
         let factor = balancer_param_knob(
             model,
             lang.translate(Text::RingKnobFactor),
@@ -136,8 +136,8 @@ fn knob(model: &Model, lang: Lang) -> Option<Knob> {
         });
     };
 
-    let nodes: u32 = model.nodes().iter().map(|node| u32::from(node.count)).sum();
-    if nodes >= 3 && model.script().iter().any(|step| matches!(step.input, Input::Crash(_))) {
+    let nodes: u32 = model.nodes.iter().map(|node| u32::from(node.count)).sum();
+    if nodes >= 3 && model.script.iter().any(|step| matches!(step.input, Input::Crash(_))) {
         let choice = |count: f64| {
             KnobChoice::new((count as u8).to_string(), "data.replicas", (count as u8).to_string())
         };

@@ -7,7 +7,7 @@ use crate::player::Player;
 use crate::text::Lang;
 use switchyard_api::builtin;
 use switchyard_api::clock::Time;
-use switchyard_api::scenario::RunConfig;
+use switchyard_api::scenario::Scenario;
 use switchyard_api::scenario::model::Model;
 use switchyard_api::subject::PictureKind;
 use switchyard_diagram::svg::{Area, Colour, Element, Font, SvgBuilder};
@@ -140,7 +140,7 @@ impl RenderedPicture {
 
 /// Creates a player from the key of a built-in scenario or from scenario text.
 pub fn player(scenario: &str) -> Player {
-    Player::new(builtin::config(scenario).unwrap_or_else(|| RunConfig::parse(scenario).unwrap()))
+    Player::new(builtin::scenario(scenario).unwrap_or_else(|| Scenario::parse(scenario).unwrap()))
         .unwrap()
 }
 
@@ -166,9 +166,10 @@ pub fn for_each_frame(player: &mut Player, count: u64, mut visit: impl FnMut(&Fr
 /// scenario parameter that the user can adjust), for all built-in scenarios with the picture `kind`
 /// and for `others`.
 pub fn assert_picture_invariants(kind: PictureKind, others: &[&str]) {
-    let keys = builtin::ALL_SCENARIOS.iter().map(|(key, _)| *key);
-    let keys = keys
-        .filter(|key| PictureKind::from_model(&Model::new(&builtin::config(key).unwrap())) == kind);
+    let keys = builtin::SCENARIOS.iter().map(|(key, _)| *key);
+    let keys = keys.filter(|key| {
+        PictureKind::from_model(&Model::new(&builtin::scenario(key).unwrap())) == kind
+    });
     let mut errors = Vec::new();
     for key in keys.chain(others.iter().copied()) {
         let mut player = player(key);
@@ -212,7 +213,7 @@ pub fn assert_picture_invariants(kind: PictureKind, others: &[&str]) {
 }
 
 fn picture(frame: &Frame) -> Picture {
-    Picture::for_config(frame.session().config())
+    Picture::for_scenario(frame.session().scenario())
 }
 
 fn text_errors(frame: &Frame) -> Vec<String> {
@@ -236,13 +237,13 @@ fn text_errors(frame: &Frame) -> Vec<String> {
 
 fn knob_errors(frame: &Frame, kind: PictureKind) -> Vec<String> {
     let session = frame.session();
-    assert_eq!(PictureKind::from_model(session.model()), kind, "{}", session.model().title());
+    assert_eq!(PictureKind::from_model(session.model()), kind, "{}", &session.model().title);
     let Some(knob) = (picture(frame).knob)(session.model(), Lang::En) else {
         return if kind == PictureKind::Funnel { Vec::new() } else { vec!["no knob".to_owned()] };
     };
     assert!((2..=if knob.is_numeric { 80 } else { 9 }).contains(&knob.choices.len()));
     assert!(knob.choices[knob.chosen].overrides.is_empty(), "{knob:?}");
-    let fault = |choice: &super::KnobChoice| match choice.apply_to(session.config()) {
+    let fault = |choice: &super::KnobChoice| match choice.apply_to(session.scenario()) {
         Ok(changed) => (PictureKind::from_model(&Model::new(&changed)) != kind)
             .then(|| format!("{} changes the subject", choice.label)),
         Err(error) => Some(format!("{}: {error}", choice.label)),

@@ -152,14 +152,14 @@ mod tests {
     use crate::race::LaneChoice;
     use crate::speed::Speed;
     use switchyard_api::policy::Policy;
-    use switchyard_api::scenario::RunConfig;
+    use switchyard_api::scenario::Scenario;
 
     /// Returns a player of a run with the `overrides`, whose work ends at 12 s, that plays `seconds`
     /// in each real second.
     fn idle_player(seconds: u64, overrides: &[(&str, &str)]) -> Player {
         let text = "{version: 1, nodes: [{name: cpu}], \
             workload: [{tasks: [{work: 2s}, {work: 2s}, {arrival: 10s, work: 2s}]}]}";
-        let mut player = Player::new(RunConfig::parse_with(text, overrides).unwrap()).unwrap();
+        let mut player = Player::new(Scenario::parse_with(text, overrides).unwrap()).unwrap();
         player.set_speed(Speed::for_playback_time(Duration::from_secs(seconds), 1_000_000));
         player
     }

@@ -5,7 +5,7 @@ use super::Player;
 use super::recording::Recording;
 use crate::frame::Frame;
 use switchyard_api::clock::Time;
-use switchyard_api::scenario::{RunConfig, Step};
+use switchyard_api::scenario::{Scenario, Step};
 use switchyard_api::session::UserAction;
 use switchyard_api::subject::PictureKind;
 
@@ -15,16 +15,16 @@ const REPEAT_STEPS_MAX: u64 = 2_000_000;
 impl Player {
     /// Compares the run with the scenario that `vary` makes of its own, if it is simulated ahead
     /// and has no other baseline.
-    pub fn set_default_baseline(&mut self, vary: impl FnOnce(&RunConfig) -> Option<RunConfig>) {
+    pub fn set_default_baseline(&mut self, vary: impl FnOnce(&Scenario) -> Option<Scenario>) {
         if self.lookahead.is_none() || self.baseline.is_some() || self.recordings.previous.is_some()
         {
             return;
         }
-        let Some(config) = vary(self.session.borrow().config()) else { return };
+        let Some(scenario) = vary(self.session.borrow().scenario()) else { return };
         if self.shows_system() {
-            self.recordings.previous = Recording::new(config, None);
+            self.recordings.previous = Recording::new(scenario, None);
         } else {
-            self.baseline = start_baseline(config);
+            self.baseline = start_baseline(scenario);
         }
     }
 
@@ -33,14 +33,14 @@ impl Player {
     ///
     /// # Errors
     /// Returns an error if `config` is invalid, like [`Player::load`].
-    pub fn load_variant(&mut self, config: RunConfig, origin: RunConfig) -> Result<(), String> {
+    pub fn load_variant(&mut self, scenario: Scenario, origin: Scenario) -> Result<(), String> {
         // `UserAction::Edited` is the undoable action of changing the scenario.
         let follows_variant = self.variant_run_id == Some(self.run_id)
             && self.session.borrow().next_undo_action() == Some(&UserAction::Edited);
         if self.shows_system() {
-            self.load_system_variant(config, origin)?;
+            self.load_system_variant(scenario, origin)?;
         } else {
-            self.load_with_baseline(config, origin)?;
+            self.load_with_baseline(scenario, origin)?;
         }
         self.variant_run_id = Some(self.run_id);
         // Consecutive changes, as from dragging a slider, form a single undo step.
@@ -80,16 +80,16 @@ impl Player {
         session.inputs().len()
     }
 
-    fn load_with_baseline(&mut self, config: RunConfig, origin: RunConfig) -> Result<(), String> {
+    fn load_with_baseline(&mut self, scenario: Scenario, origin: Scenario) -> Result<(), String> {
         let baseline = self.baseline.take();
         let lookahead = self.lookahead.take();
-        let is_varied = config != origin;
-        if let Err(problem) = self.load(config) {
+        let is_varied = scenario != origin;
+        if let Err(problem) = self.load(scenario) {
             self.baseline = baseline;
             self.lookahead = lookahead;
             return Err(problem);
         }
-        let baseline = baseline.filter(|player| *player.session.borrow().config() == origin);
+        let baseline = baseline.filter(|player| *player.session.borrow().scenario() == origin);
         if is_varied {
             self.baseline = baseline.or_else(|| start_baseline(origin));
             if let Some(baseline) = &mut self.baseline {
@@ -157,8 +157,8 @@ impl Player {
     }
 }
 
-fn start_baseline(config: RunConfig) -> Option<Box<Player>> {
-    let mut player = Box::new(Player::new(config).ok()?);
+fn start_baseline(scenario: Scenario) -> Option<Box<Player>> {
+    let mut player = Box::new(Player::new(scenario).ok()?);
     player.set_lookahead_enabled(true);
     Some(player)
 }
@@ -221,7 +221,7 @@ mod tests {
             player.load_variant(variant.into(), origin.clone().into()).unwrap();
         }
         assert!(player.undo_or_redo(false).is_some());
-        assert!(player.frame().session().config().scenario == origin);
+        assert!(*player.frame().session().scenario() == origin);
     }
 
     #[test]
@@ -233,7 +233,7 @@ mod tests {
         player.baseline = start_baseline(origin.clone().into());
         player.load_variant(variant.into(), origin.into()).unwrap();
         assert!(player.undo_or_redo(false).is_some());
-        assert!(player.frame().session().config().scenario == reloaded);
+        assert!(*player.frame().session().scenario() == reloaded);
     }
 
     #[test]
@@ -247,10 +247,10 @@ mod tests {
             )
             .unwrap();
         assert_eq!(
-            player.frame_after_lookahead().baseline.as_ref().unwrap().session().config().scenario,
+            *player.frame_after_lookahead().baseline.as_ref().unwrap().session().scenario(),
             origin
         );
-        assert!(player.load_variant(RunConfig::default(), origin.into()).is_err());
+        assert!(player.load_variant(Scenario::default(), origin.into()).is_err());
         assert!(
             player.frame_after_lookahead().baseline.is_some(),
             "a value that is refused leaves the comparison"

@@ -151,7 +151,7 @@ mod tests {
 
     fn presenting_player(key: &str) -> Player {
         let index = library::builtin_index(key).unwrap();
-        let mut player = Player::new(library::builtin_config(index).unwrap()).unwrap();
+        let mut player = Player::new(library::builtin_scenario(index).unwrap()).unwrap();
         let is_presenting = true;
         player.set_playback_options(false, false, is_presenting);
         player.set_playing(false);

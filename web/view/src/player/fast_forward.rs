@@ -127,7 +127,7 @@ mod tests {
     const FRAME: Duration = Duration::from_millis(100);
 
     fn player_and_final_frame(key: &str) -> (Player, Frame) {
-        let mut player = Player::new(builtin::config(key).unwrap()).unwrap();
+        let mut player = Player::new(builtin::scenario(key).unwrap()).unwrap();
         let (adapts_speed, timeline_grows, is_presenting) = (true, false, false);
         player.set_playback_options(adapts_speed, timeline_grows, is_presenting);
         let final_frame = player
@@ -158,7 +158,7 @@ mod tests {
             (watched > Duration::from_secs(10)).then(|| format!("{key}: {watched}"))
         };
         let late: Vec<_> =
-            builtin::ALL_SCENARIOS.iter().step_by(quick_or_full(12, 1)).filter_map(late).collect();
+            builtin::SCENARIOS.iter().step_by(quick_or_full(12, 1)).filter_map(late).collect();
         assert_eq!(late, [""; 0]);
     }
 

@@ -26,14 +26,13 @@ impl Player {
         let baseline = self.baseline_frame();
         let ghost = self.ghost_frame(baseline.as_ref());
         let [system, compared_system] = self.system_frames();
-        let compares =
-            self.protocols.is_some() || self.session.borrow().model().compare().is_some();
+        let compares = self.protocols.is_some() || self.session.borrow().model().compare.is_some();
         if compares {
             self.sync_protocols();
         }
 
         let session = self.session.borrow();
-        let script = session.model().script();
+        let script = &session.model().script;
         self.timeline.catch_up(session.revision(), session.trace(), [script, session.inputs()]);
         if let Some(cues) = &mut self.cues {
             cues.update(session.revision(), session.trace());

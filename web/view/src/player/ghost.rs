@@ -12,7 +12,7 @@ use crate::frame::{Frame, Ghost, Totals};
 use std::mem::discriminant;
 use std::ops::Range;
 use switchyard_api::clock::{Duration, Time};
-use switchyard_api::scenario::{RunConfig, Step};
+use switchyard_api::scenario::{Scenario, Step};
 use switchyard_api::script::Role;
 use switchyard_api::subject::PictureKind;
 
@@ -108,21 +108,22 @@ impl Player {
 
         let mut kept = inputs.to_vec();
         let mut changed_at = None;
-        let config = match &difference {
+        let scenario = match &difference {
             Difference::Change(indices) => {
                 changed_at = Some(inputs[indices.start].at);
                 kept.drain(indices.clone());
-                Some(session.config_with_inputs(&kept))
+                Some(session.scenario_with_inputs(&kept))
             }
-            Difference::Baseline => {
-                self.baseline.as_ref().map(|other| other.session.borrow().config_with_inputs(&kept))
-            }
-            Difference::Script => with_rival_balancer(session.to_config()),
+            Difference::Baseline => self
+                .baseline
+                .as_ref()
+                .map(|other| other.session.borrow().scenario_with_inputs(&kept)),
+            Difference::Script => with_rival_balancer(session.to_scenario()),
         };
         self.ghost = Some(GhostRun {
             difference,
             inputs: inputs.to_vec(),
-            player: config.and_then(|config| Self::new(config).ok()).map(Box::new),
+            player: scenario.and_then(|scenario| Self::new(scenario).ok()).map(Box::new),
             changed_at,
             shared: if changed_at.is_some() { None } else { Some(Totals::default()) },
             is_behind: false,
@@ -193,8 +194,8 @@ fn first_of_choice(inputs: &[Step], last: usize) -> usize {
 }
 
 /// Returns `config` with the built-in rival in place of its main balancer.
-fn with_rival_balancer(config: RunConfig) -> Option<RunConfig> {
-    let mut scenario = config.scenario.clone();
-    scenario.policies.balance = switchyard_api::policy::Policy::new(SCRIPT_RIVAL)?;
-    Some(effective::with_policy_from(&config, scenario, Role::Balance))
+fn with_rival_balancer(scenario: Scenario) -> Option<Scenario> {
+    let mut changed = scenario.clone();
+    changed.policies.balance = switchyard_api::policy::Policy::new(SCRIPT_RIVAL)?;
+    Some(effective::with_policy_from(&scenario, changed, Role::Balance))
 }

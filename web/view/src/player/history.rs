@@ -30,9 +30,9 @@ impl Player {
         self.ghost = None;
         self.recordings.clear();
 
-        self.is_sandbox = super::is_sandbox(&self.session.borrow().config().scenario);
+        self.is_sandbox = super::is_sandbox(&self.session.borrow().scenario());
         self.is_scheduling_sandbox =
-            sandbox::is_scheduling_sandbox(&self.session.borrow().config().scenario);
+            sandbox::is_scheduling_sandbox(&self.session.borrow().scenario());
         self.set_auto_speed();
         self.stop_hit = None;
         self.seek_target = None;
@@ -218,7 +218,7 @@ mod tests {
 
     #[test]
     fn undo_during_a_seek_stays_at_the_time_of_the_action() {
-        let mut player = Player::new(builtin::config("two-choices").unwrap()).unwrap();
+        let mut player = Player::new(builtin::scenario("two-choices").unwrap()).unwrap();
         player.seek(Time(1_000_000));
         player.fork();
         player.seek_end();
@@ -229,7 +229,7 @@ mod tests {
 
     #[test]
     fn a_jump_that_finds_nothing_stays_at_its_event() {
-        let mut player = Player::new(builtin::config("convoy-fcfs").unwrap()).unwrap();
+        let mut player = Player::new(builtin::scenario("convoy-fcfs").unwrap()).unwrap();
         player.step();
         let next = player.view().next;
         assert_eq!(player.jump_to_event(EventCategory::Crash, true, || false), None);
@@ -238,7 +238,7 @@ mod tests {
 
     #[test]
     fn a_stop_condition_is_listed_or_refused() {
-        let mut player = Player::new(builtin::config("convoy-fcfs").unwrap()).unwrap();
+        let mut player = Player::new(builtin::scenario("convoy-fcfs").unwrap()).unwrap();
         for index in 0..=STOP_CONDITIONS_MAX {
             let condition = format!("workers down >= {}", index + 1);
             let is_accepted = player.stop_when(&condition).is_ok();

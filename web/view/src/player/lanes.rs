@@ -4,7 +4,7 @@
 //! all user inputs. Lanes follow the player's clock and never run ahead of it. All lanes are always
 //! shown at the same time; while they catch up, the last common state stays visible.
 
-use super::notes::notes_of_config;
+use super::notes::notes_of_scenario;
 use super::recording::Recording;
 use crate::effective;
 use crate::frame::LaneSnapshot;
@@ -18,7 +18,7 @@ use switchyard_api::expect::ExpectationResult;
 use switchyard_api::ids::Seq;
 use switchyard_api::race::{self, DivergenceDetector, Goals, RaceError, Setting};
 use switchyard_api::scenario::model::Model;
-use switchyard_api::scenario::{Note, RunConfig};
+use switchyard_api::scenario::{Note, Scenario};
 use switchyard_api::session::Session;
 use switchyard_api::subject::PictureKind;
 use switchyard_api::view::View;
@@ -56,22 +56,23 @@ impl LaneSessions {
     ///
     /// # Errors
     /// Returns an error if `choices` do not form a valid race for `config`.
-    pub fn new(config: &RunConfig, choices: &[LaneChoice]) -> Result<Self, RaceError> {
-        Self::from_settings(config, &lane_settings(config, choices))
+    pub fn new(scenario: &Scenario, choices: &[LaneChoice]) -> Result<Self, RaceError> {
+        Self::from_settings(scenario, &lane_settings(scenario, choices))
     }
 
     /// Creates lanes that may differ in any setting.
     pub(crate) fn from_settings(
-        config: &RunConfig,
+        scenario: &Scenario,
         settings: &[Setting],
     ) -> Result<Self, RaceError> {
-        let lane = |lane: race::LaneConfig| {
+        let lane = |lane: race::Lane| {
             let name = lane.setting.name;
-            let notes = notes_of_config(&lane.config);
+            let notes = notes_of_scenario(&lane.scenario);
             let is_system =
-                PictureKind::from_model(&Model::new(&lane.config)) == PictureKind::System;
-            let recording = if is_system { record_with_goals(&lane.config, config) } else { None };
-            let session = Session::from_config_with_event_limit(lane.config, EVENTS_MAX)
+                PictureKind::from_model(&Model::new(&lane.scenario)) == PictureKind::System;
+            let recording =
+                if is_system { record_with_goals(&lane.scenario, scenario) } else { None };
+            let session = Session::with_event_limit(lane.scenario, EVENTS_MAX)
                 .map_err(|problem| RaceError { lane: name, problem })?;
             Ok(Lane {
                 timeline: Timeline::new(session.revision()),
@@ -82,11 +83,9 @@ impl LaneSessions {
                 notes,
             })
         };
-        let lanes = race::lane_configs(config, settings)?
-            .into_iter()
-            .map(lane)
-            .collect::<Result<_, _>>()?;
-        let mut lanes = Self { lanes, goals: Goals::new(&config.scenario), snapshots: Rc::new([]) };
+        let lanes =
+            race::lanes(scenario, settings)?.into_iter().map(lane).collect::<Result<_, _>>()?;
+        let mut lanes = Self { lanes, goals: Goals::new(&scenario), snapshots: Rc::new([]) };
         lanes.update_snapshots();
         Ok(lanes)
     }
@@ -163,7 +162,7 @@ impl LaneSessions {
     fn compare(&mut self, index: usize) {
         let session = Rc::clone(&self.lanes[index].session);
         let session = session.borrow();
-        let steps = [session.model().script(), session.inputs()];
+        let steps = [&session.model().script, session.inputs()];
         self.lanes[index].timeline.catch_up(session.revision(), session.trace(), steps);
         let from = self.lanes[index].next;
         for event in session.trace().since(from) {
@@ -201,11 +200,11 @@ impl LaneSessions {
 
 /// Starts to record `lane` with the goals of `base`. A lane has no expectations of its own, and
 /// without goals its diagnosis would apply other limits than that of the scenario.
-fn record_with_goals(lane: &RunConfig, base: &RunConfig) -> Option<Recording> {
-    let mut config = lane.clone();
-    config.scenario.expect.clone_from(&base.scenario.expect);
-    config.scenario.expect.retain(|metric, bounds| Goal::new(metric, *bounds).is_some());
-    Recording::new(config, None)
+fn record_with_goals(lane: &Scenario, base: &Scenario) -> Option<Recording> {
+    let mut scenario = lane.clone();
+    scenario.expect.clone_from(&base.expect);
+    scenario.expect.retain(|metric, bounds| Goal::new(metric, *bounds).is_some());
+    Recording::new(scenario, None)
 }
 
 /// Returns the `goals` with their values in a lane. The page's clock stops when the work ends, but
@@ -234,7 +233,7 @@ mod tests {
 
     fn convoy_lanes(queues: &[&str]) -> LaneSessions {
         let scenario = builtin::scenario("convoy-fcfs").unwrap();
-        let base_choice = LaneChoice::from_model(&Model::from_scenario(&scenario));
+        let base_choice = LaneChoice::from_model(&Model::new(&scenario));
         let choice = |key: &&str| {
             LaneChoice::new(
                 Policies { queue: QueuePolicy::new(key).unwrap(), ..base_choice.policies.clone() },
@@ -249,9 +248,9 @@ mod tests {
     fn the_goals_of_a_finished_lane_count_the_idle_time_until_the_end() {
         let text = "{version: 1, until: 10s, nodes: [{}], workload: [{tasks: [{work: 2s}]}],
                      expect: {utilisation: {max: 0.5}}}";
-        let config = RunConfig::parse(text).unwrap();
-        let choice = LaneChoice::from_model(&Model::new(&config));
-        let mut lanes = LaneSessions::new(&config, &[choice.clone(), choice]).unwrap();
+        let scenario = Scenario::parse(text).unwrap();
+        let choice = LaneChoice::from_model(&Model::new(&scenario));
+        let mut lanes = LaneSessions::new(&scenario, &[choice.clone(), choice]).unwrap();
         let utilisation = |lanes: &LaneSessions| lanes.snapshots()[1].goals[0].value;
 
         assert!(lanes.seek(Time(1_000_000), &mut || false));
@@ -297,9 +296,9 @@ mod tests {
             ("detect-swim", 3),
             ("connection-pool", 2),
         ] {
-            let config = builtin::config(key).unwrap();
-            let choice = LaneChoice::from_model(&Model::new(&config));
-            let mut player = Player::new(config).unwrap();
+            let scenario = builtin::scenario(key).unwrap();
+            let choice = LaneChoice::from_model(&Model::new(&scenario));
+            let mut player = Player::new(scenario).unwrap();
             player.begin_race(&[choice.clone(), choice]).unwrap();
             player.seek(Time(seconds * 1_000_000));
             let run = player.frame_after_catch_up();
@@ -315,9 +314,10 @@ mod tests {
             ("nodes.0.count", "9"),
             ("until", "7s"),
         ];
-        let config = crate::builder::TEMPLATES[1].config("").into_overridden(&overrides).unwrap();
-        let choice = LaneChoice::from_model(&Model::new(&config));
-        let mut player = Player::new(config).unwrap();
+        let scenario =
+            crate::builder::TEMPLATES[1].scenario("").into_overridden(&overrides).unwrap();
+        let choice = LaneChoice::from_model(&Model::new(&scenario));
+        let mut player = Player::new(scenario).unwrap();
         player.begin_race(&[choice.clone(), choice]).unwrap();
 
         let headline = |frame: &Frame| frame.system().unwrap().diagnosis.headline.en.clone();
@@ -335,7 +335,7 @@ mod tests {
         let endless = switchyard_api::script::Script::new("fn key(task, now) { loop {} }");
         let choices =
             [&scenario, &scenario.with_script(switchyard_api::script::Role::Queue, endless)]
-                .map(|scenario| LaneChoice::from_model(&Model::from_scenario(scenario)));
+                .map(|scenario| LaneChoice::from_model(&Model::new(scenario)));
         let mut lanes = LaneSessions::new(&scenario.clone().into(), &choices).unwrap();
         assert!(lanes.seek(Time(26_000_000), &mut || false));
         assert!(lanes.are_at(Time(26_000_000)));
@@ -346,8 +346,8 @@ mod tests {
     fn last_common_state_is_shown_while_lanes_catch_up() {
         let mut lanes = convoy_lanes(&["fcfs", "sjf"]);
         lanes.seek(Time(4_000_000), &mut || false);
-        let scenario = library::builtin_config(0).unwrap().scenario;
-        let base_choice = LaneChoice::from_model(&Model::from_scenario(&scenario));
+        let scenario = library::builtin_scenario(0).unwrap();
+        let base_choice = LaneChoice::from_model(&Model::new(&scenario));
         let mut lanes =
             LaneSessions::new(&scenario.clone().into(), &[base_choice.clone(), base_choice])
                 .unwrap()
@@ -362,13 +362,13 @@ mod tests {
 
     #[test]
     fn user_inputs_apply_to_every_lane() {
-        let scenario = library::builtin_config(0).unwrap().scenario;
+        let scenario = library::builtin_scenario(0).unwrap();
         let mut session = Session::new(scenario).unwrap();
         session.seek(Time(3_000_000));
         session.apply_input(switchyard_api::scenario::Input::Crash("w2".to_owned())).unwrap();
         session.seek(Time(6_000_000));
-        let played = session.to_config();
-        assert!(played.scenario.script.iter().any(|Step { at, .. }| *at == Time(3_000_001)));
+        let played = session.to_scenario();
+        assert!(played.script.iter().any(|Step { at, .. }| *at == Time(3_000_001)));
         let base_choice = LaneChoice::from_model(&Model::new(&played));
         let mut lanes = LaneSessions::new(&played, &[base_choice.clone(), base_choice]).unwrap();
         lanes.seek(Time(6_000_000), &mut || false);

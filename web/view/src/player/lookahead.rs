@@ -7,7 +7,7 @@
 use super::{BATCH_STEPS, Player, fast_forward::NotableTimes};
 use crate::frame::Frame;
 use switchyard_api::clock::Time;
-use switchyard_api::scenario::{RunConfig, Step};
+use switchyard_api::scenario::{Scenario, Step};
 
 /// The number of steps after which the lookahead gives up. The end of a longer run stays unknown
 /// until it is played.
@@ -27,11 +27,11 @@ pub(super) struct Lookahead {
 }
 
 impl Lookahead {
-    fn new(config: RunConfig, run_id: u32, inputs: &[Step]) -> Self {
+    fn new(scenario: Scenario, run_id: u32, inputs: &[Step]) -> Self {
         Self {
             run_id,
             inputs: inputs.to_vec(),
-            player: Player::new(config).ok().map(Box::new),
+            player: Player::new(scenario).ok().map(Box::new),
             steps: 0,
             final_frame: None,
         }
@@ -47,7 +47,7 @@ impl Lookahead {
             player.timeline.catch_up(
                 session.revision(),
                 session.trace(),
-                [session.model().script(), session.inputs()],
+                [&session.model().script, session.inputs()],
             );
             drop(session);
             self.steps += BATCH_STEPS;
@@ -80,7 +80,7 @@ impl Player {
         let is_current = |lookahead: &Lookahead| {
             lookahead.run_id == self.run_id && lookahead.inputs == session.inputs()
         };
-        let start = || Lookahead::new(session.to_config(), self.run_id, session.inputs());
+        let start = || Lookahead::new(session.to_scenario(), self.run_id, session.inputs());
         self.lookahead =
             enabled.then(|| self.lookahead.take().filter(is_current).unwrap_or_else(start));
     }
@@ -110,7 +110,7 @@ impl Player {
 
     /// Takes over `lookahead` if it has simulated this run to its end.
     pub(super) fn adopt_lookahead(&mut self, lookahead: Option<Lookahead>) {
-        let is_this_run = |end: Frame| end.session().config() == self.session.borrow().config();
+        let is_this_run = |end: Frame| end.session().scenario() == self.session.borrow().scenario();
         if let Some(run) = lookahead.filter(|run| run.frame().is_some_and(is_this_run)) {
             self.lookahead = Some(Lookahead { run_id: self.run_id, ..run });
         }
@@ -162,7 +162,7 @@ mod tests {
             "{{version: 1, until: 10000s, nodes: [{{name: cpu}}], workload: [{{tasks: [{}]}}]}}",
             tasks.join(", ")
         );
-        let mut player = Player::new(RunConfig::parse(&text).unwrap()).unwrap();
+        let mut player = Player::new(Scenario::parse(&text).unwrap()).unwrap();
         let end = player.frame_after_lookahead().final_frame.clone().unwrap();
         assert_eq!(end.session().world().steps(), 2 * BATCH_STEPS);
         assert_eq!(end.view.now, Time(10_000_000_000));

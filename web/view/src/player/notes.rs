@@ -3,21 +3,21 @@
 
 use crate::program::Program;
 use std::rc::Rc;
-use switchyard_api::scenario::{Note, RunConfig};
+use switchyard_api::scenario::{Note, Scenario};
 use switchyard_api::session::Session;
 
 /// The entry points of the notes, which a [`Program`] may lack.
 pub(crate) struct NotesTable {
-    of_config: fn(&RunConfig) -> Vec<Note>,
+    of_scenario: fn(&Scenario) -> Vec<Note>,
     update: fn(&mut NotesCache, u32, &Session),
 }
 
 pub(crate) static NOTES: NotesTable =
-    NotesTable { of_config: RunConfig::notes, update: NotesCache::update };
+    NotesTable { of_scenario: Scenario::notes, update: NotesCache::update };
 
 /// Returns the notes about `config` before it runs.
-pub(super) fn notes_of_config(config: &RunConfig) -> Rc<[Note]> {
-    Program::current().notes.map_or_else(Rc::default, |table| (table.of_config)(config).into())
+pub(super) fn notes_of_scenario(scenario: &Scenario) -> Rc<[Note]> {
+    Program::current().notes.map_or_else(Rc::default, |table| (table.of_scenario)(scenario).into())
 }
 
 #[derive(Default)]
@@ -40,11 +40,11 @@ impl NotesCache {
         let scenario = session.model();
         let inputs = session.inputs();
         let now = session.now();
-        let due = scenario.script().iter().chain(inputs).filter(|step| step.at <= now).count();
+        let due = scenario.script.iter().chain(inputs).filter(|step| step.at <= now).count();
         let skipped = session.world().skipped_steps().len();
         let key = Some((run, session.revision(), due, skipped));
         if self.key != key {
-            let mut notes = session.config().notes_at(now, inputs);
+            let mut notes = session.scenario().notes_at(now, inputs);
             // After the user has acted, a skipped step is no mistake of the scenario.
             if inputs.is_empty() {
                 notes = session.world().append_run_notes(notes);
@@ -85,7 +85,7 @@ mod tests {
     #[test]
     fn no_built_in_scenario_has_a_note() {
         for (index, (key, _)) in library::builtins().enumerate() {
-            assert_eq!(library::builtin_config(index).unwrap().notes(), [], "{key}");
+            assert_eq!(library::builtin_scenario(index).unwrap().notes(), [], "{key}");
         }
     }
 }

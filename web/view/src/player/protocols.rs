@@ -24,11 +24,11 @@ impl Player {
         if existing.is_some_and(|existing| existing.inputs == session.inputs()) {
             return;
         }
-        let settings = settings_from_protocols(session.model().written_scenario());
+        let settings = settings_from_protocols(session.model());
         let lanes = if settings.is_empty() {
             None
         } else {
-            LaneSessions::from_settings(&session.to_config(), &settings).ok()
+            LaneSessions::from_settings(&session.to_scenario(), &settings).ok()
         };
         self.protocols = lanes.map(|lanes| ProtocolLanes {
             lanes: match existing {
@@ -43,7 +43,7 @@ impl Player {
     /// Plays the run under each of `settings` side by side, until the run or its inputs change.
     pub(crate) fn compare_settings(&mut self, settings: &[Setting]) {
         let session = self.session.borrow();
-        let lanes = LaneSessions::from_settings(&session.to_config(), settings).ok();
+        let lanes = LaneSessions::from_settings(&session.to_scenario(), settings).ok();
         let inputs = session.inputs().to_vec();
         self.protocols = lanes.map(|lanes| ProtocolLanes { lanes, run_id: self.run_id, inputs });
         drop(session);

@@ -10,7 +10,7 @@ use std::sync::Arc;
 use switchyard_api::clock::{MICROS_PER_SECOND, Time};
 use switchyard_api::diagnosis::{Diagnosis, Goal, diagnose, explain_miss};
 use switchyard_api::expect::check_expectations;
-use switchyard_api::scenario::{RunConfig, Step};
+use switchyard_api::scenario::{Scenario, Step};
 use switchyard_api::session::{BranchId, Session};
 use switchyard_api::system::Topology;
 use switchyard_api::world::World;
@@ -27,7 +27,7 @@ const FIRST_WINDOW_END: Time = Time(MICROS_PER_SECOND);
 
 /// The entry points of recordings, which a [`Program`] may lack.
 pub(crate) struct RecordingTable {
-    start: fn(RunConfig, Option<&Recording>) -> Option<Recording>,
+    start: fn(Scenario, Option<&Recording>) -> Option<Recording>,
     run_batch: fn(&mut Recording, Time) -> bool,
     publish: fn(&mut Recording),
     build_frame: fn(&mut Recording, Time, &Rc<RefCell<Session>>, BranchId) -> SystemFrame,
@@ -61,12 +61,12 @@ impl Recording {
     /// Starts to record `config`. If `replaced` has the same tiers and edges, its history stands in
     /// until the new run reaches the playhead, so that the picture does not flicker. Returns `None`
     /// if `config` is invalid or the program has no recordings.
-    pub fn new(config: RunConfig, replaced: Option<&Self>) -> Option<Self> {
-        (Program::current().recordings?.start)(config, replaced)
+    pub fn new(scenario: Scenario, replaced: Option<&Self>) -> Option<Self> {
+        (Program::current().recordings?.start)(scenario, replaced)
     }
 
-    fn start(config: RunConfig, replaced: Option<&Self>) -> Option<Self> {
-        let mut world = Box::new(World::from_config(&config).ok()?);
+    fn start(scenario: Scenario, replaced: Option<&Self>) -> Option<Self> {
+        let mut world = Box::new(World::new(&scenario).ok()?);
         world.record_system();
         let mut history = world.system_history()?;
         if let Some(old) = replaced.map(|old| &old.run.history)
@@ -78,8 +78,8 @@ impl Recording {
         Some(Self {
             table: &RECORDINGS,
             run: Rc::new(SystemRun {
-                goals: Goal::all(&config.scenario),
-                config: Rc::new(config),
+                goals: Goal::all(&scenario),
+                scenario: Rc::new(scenario),
                 history,
                 end: None,
                 misses: Vec::new(),
@@ -211,7 +211,7 @@ impl Recording {
         let goals = self.run.goals.clone();
         let end = finished.map(|world| {
             let view = world.view();
-            let results = check_expectations(&self.run.config.scenario, &view, &*world);
+            let results = check_expectations(&self.run.scenario, &view, &*world);
             let mut unmet = results.iter().filter(|result| !result.is_met());
             RunEnd {
                 goal_shares: goals
@@ -230,8 +230,13 @@ impl Recording {
             Default::default()
         };
 
-        self.run =
-            Rc::new(SystemRun { config: Rc::clone(&self.run.config), goals, history, end, misses });
+        self.run = Rc::new(SystemRun {
+            scenario: Rc::clone(&self.run.scenario),
+            goals,
+            history,
+            end,
+            misses,
+        });
         self.diagnosis = None;
     }
 }

@@ -32,8 +32,7 @@ pub(crate) fn is_sandbox(scenario: &Scenario) -> bool {
 pub(super) fn is_scheduling_sandbox(scenario: &Scenario) -> bool {
     // The first test spares most scenarios the parsing of a file.
     scenario.network.regions.len() == 1
-        && builtin::config(SCHEDULING_SANDBOX_KEY).is_some_and(|config| {
-            let sandbox = config.scenario;
+        && builtin::scenario(SCHEDULING_SANDBOX_KEY).is_some_and(|sandbox| {
             sandbox.network == scenario.network && sandbox.workload == scenario.workload
         })
 }
@@ -50,7 +49,7 @@ impl Player {
     /// Returns whether the run is a sandbox in which no script acts after the start.
     pub fn is_unscripted_sandbox(&self) -> bool {
         let session = self.session.borrow();
-        self.is_sandbox && session.model().script().iter().all(|step| step.at == Time::ZERO)
+        self.is_sandbox && session.model().script.iter().all(|step| step.at == Time::ZERO)
     }
 
     /// Returns whether the run is the scheduling sandbox, with a script or without.
@@ -63,10 +62,10 @@ impl Player {
     /// a sandbox with a script, stay at the start.
     pub(super) fn seek_opening(&mut self) {
         let mut session = self.session.borrow_mut();
-        if !session.model().script().is_empty() {
+        if !session.model().script.is_empty() {
             return;
         }
-        if self.is_scheduling_sandbox && !session.config().has_script() {
+        if self.is_scheduling_sandbox && !session.scenario().has_script() {
             session.advance(SCHEDULING_OPENING, OPENING_STEPS_MAX.into());
         }
         if !self.is_sandbox {
@@ -94,7 +93,7 @@ mod tests {
 
     #[test]
     fn no_other_built_in_scenario_is_a_sandbox() {
-        let keys = builtin::ALL_TITLES.iter().map(|(key, _)| *key);
+        let keys = builtin::TITLES.iter().map(|(key, _)| *key);
         let sandboxes = keys.filter(|key| builtin::scenario(key).is_some_and(|it| is_sandbox(&it)));
         assert_eq!(sandboxes.collect::<Vec<_>>(), [OPENING_KEY]);
     }

@@ -32,7 +32,7 @@ impl Player {
 
     fn open_in_batches(mut run_link: RunLink, first_batch: u64) -> Result<Self, String> {
         let has_script = run_link.has_script();
-        let link = &mut run_link.link;
+        let link = &mut run_link;
         let at = std::mem::take(&mut link.at);
         let marks = std::mem::take(&mut link.marks);
         let engine = hint::truncate_for_message(&link.engine);
@@ -70,7 +70,7 @@ impl Player {
     pub fn seek(&mut self, to: Time) {
         let has_script = {
             let session = self.session.borrow();
-            session.config().has_script()
+            session.scenario().has_script()
                 || session.inputs().iter().any(|step| step.input.has_script())
         };
         self.seek_within(to, if has_script { SEEK_BATCH } else { u64::MAX });
@@ -157,8 +157,8 @@ impl Player {
 mod tests {
     use super::*;
     use switchyard_api::builtin;
-    use switchyard_api::link::Link;
-    use switchyard_api::scenario::RunConfig;
+    use switchyard_api::link::RunLink;
+    use switchyard_api::scenario::Scenario;
     use switchyard_api::script::{Role, Script};
     use switchyard_api::session::{BranchId, Session};
 
@@ -178,9 +178,9 @@ mod tests {
 
     #[test]
     fn link_beyond_the_first_batch_opens_and_goes_on_seeking() {
-        let link = Link::from_scenario(builtin::scenario("two-choices").unwrap());
+        let link = RunLink::from_scenario(builtin::scenario("two-choices").unwrap());
         let at = Time(1_000_000_000);
-        let player = Player::open_in_batches(Link { at, ..link }.into(), 100).unwrap();
+        let player = Player::open_in_batches(RunLink { at, ..link }.into(), 100).unwrap();
         assert!(player.view().now < at);
         assert_eq!(player.target_time(), at);
     }
@@ -206,7 +206,7 @@ mod tests {
         let scenario = builtin::scenario("single-queue").unwrap().with_script(Role::Queue, slow);
         let at = Time(200_000_000);
         let mut player = crate::share::open_link(
-            &Link { at, fingerprint: Some(1), ..Link::from_scenario(scenario) }.encode(),
+            &RunLink { at, fingerprint: Some(1), ..RunLink::from_scenario(scenario) }.encode(),
         )
         .unwrap()
         .player;
@@ -228,7 +228,7 @@ mod tests {
         let text =
             "{version: 1, until: 100s, nodes: [{name: cpu}], workload: [{tasks: [{work: 2s}]}]}";
         for batch in 1..8 {
-            let mut player = Player::new(RunConfig::parse(text).unwrap()).unwrap();
+            let mut player = Player::new(Scenario::parse(text).unwrap()).unwrap();
             player.seek_within(Time::NEVER, batch);
             player.finish_seek();
             assert_eq!(player.view().now, Time(100_000_000), "{batch}");

@@ -193,7 +193,7 @@ mod tests {
 
     #[test]
     fn election_is_slowed_unless_the_user_chooses_a_speed() {
-        let mut player = Player::new(library::builtin_config(0).unwrap()).unwrap();
+        let mut player = Player::new(library::builtin_scenario(0).unwrap()).unwrap();
         player.set_playback_options(true, true, false);
         player.seek(Time(4_000_000));
         let chosen = player.frame().speed;

@@ -8,7 +8,7 @@ use super::recording::Recording;
 use crate::frame::{Confirmation, SystemFrame};
 use std::rc::Rc;
 use switchyard_api::clock::Time;
-use switchyard_api::scenario::{RunConfig, Scenario};
+use switchyard_api::scenario::Scenario;
 use switchyard_api::session::{BranchId, Session};
 use switchyard_api::subject::PictureKind;
 
@@ -76,20 +76,20 @@ impl Player {
     ///
     /// # Errors
     /// Returns an error if `config` is invalid, like [`Player::load`].
-    pub fn load_design(&mut self, config: RunConfig) -> Result<(), String> {
+    pub fn load_design(&mut self, scenario: Scenario) -> Result<(), String> {
         let at = self.target_time();
         self.sync_recordings();
-        self.replace_config(config)?;
+        self.replace_scenario(scenario)?;
         self.reset_after_edit(at);
         Ok(())
     }
 
     /// Lets the lookahead simulate `config` in its spare time, so that [`Player::load_design`] finds
     /// the result ready. Only the latest design is kept, and an invalid one is ignored.
-    pub fn prepare_design(&mut self, mut config: RunConfig) {
-        config.scenario.prune_and_sort_script();
+    pub fn prepare_design(&mut self, mut scenario: Scenario) {
+        scenario.prune_and_sort_script();
         let Recordings { current, prepared, .. } = &mut self.recordings;
-        *prepared = resume_or_start(prepared.take(), config, current.as_ref());
+        *prepared = resume_or_start(prepared.take(), scenario, current.as_ref());
     }
 
     /// Returns whether the design of [`Player::prepare_design`] is still being simulated.
@@ -99,9 +99,9 @@ impl Player {
 
     /// Stores the results of the experiments on `config`. They are dropped if another run is shown
     /// by now.
-    pub fn confirm_causes(&mut self, config: &Rc<RunConfig>, confirmations: Vec<Confirmation>) {
+    pub fn confirm_causes(&mut self, scenario: &Rc<Scenario>, confirmations: Vec<Confirmation>) {
         if let Some(current) = &mut self.recordings.current
-            && Rc::ptr_eq(&current.run.config, config)
+            && Rc::ptr_eq(&current.run.scenario, scenario)
         {
             current.confirm(confirmations);
         }
@@ -146,7 +146,9 @@ impl Player {
         let current = record_branch(&session, session.branch(), prepared, replaced.as_ref());
         drop(session);
         let is_changed = |old: &Recording| {
-            current.as_ref().is_some_and(|new| !is_same_design(&old.run.config, &new.run.config))
+            current
+                .as_ref()
+                .is_some_and(|new| !is_same_design(&old.run.scenario, &new.run.scenario))
         };
         self.recordings.previous = replaced.filter(is_changed).or(previous);
         self.recordings.current = current;
@@ -156,15 +158,15 @@ impl Player {
     /// Starts `config` as [`Player::load_variant`] does, with `origin` as the previous design.
     pub(super) fn load_system_variant(
         &mut self,
-        config: RunConfig,
-        origin: RunConfig,
+        scenario: Scenario,
+        origin: Scenario,
     ) -> Result<(), String> {
-        let is_varied = config != origin;
-        self.replace_config(config)?;
+        let is_varied = scenario != origin;
+        self.replace_scenario(scenario)?;
         let previous = self.recordings.previous.take();
         self.reset_after_edit(Time::ZERO);
         self.playing = true;
-        let is_origin = |recording: &Recording| *recording.run.config == origin;
+        let is_origin = |recording: &Recording| *recording.run.scenario == origin;
         let known =
             self.recordings.previous.take().filter(is_origin).or(previous.filter(is_origin));
         if is_varied {
@@ -225,7 +227,7 @@ fn record_branch(
     replaced: Option<&Recording>,
 ) -> Option<Recording> {
     let inputs = session.inputs_of(branch)?;
-    let mut recording = resume_or_start(prepared, session.config_with_inputs(inputs), replaced)?;
+    let mut recording = resume_or_start(prepared, session.scenario_with_inputs(inputs), replaced)?;
     recording.inputs = inputs.to_vec();
     Some(recording)
 }
@@ -233,17 +235,18 @@ fn record_branch(
 /// Returns `prepared` if it records `config`, and otherwise a new recording.
 fn resume_or_start(
     prepared: Option<Recording>,
-    config: RunConfig,
+    scenario: Scenario,
     replaced: Option<&Recording>,
 ) -> Option<Recording> {
-    prepared.filter(|it| *it.run.config == config).or_else(|| Recording::new(config, replaced))
+    prepared
+        .filter(|it| *it.run.scenario == scenario)
+        .or_else(|| Recording::new(scenario, replaced))
 }
 
 /// Returns whether two scenarios differ at most in their titles and goals.
-fn is_same_design(old: &RunConfig, new: &RunConfig) -> bool {
-    let Scenario { title, expect, .. } = old.scenario.clone();
-    old.additions == new.additions
-        && old.scenario == Scenario { title, expect, ..new.scenario.clone() }
+fn is_same_design(old: &Scenario, new: &Scenario) -> bool {
+    let Scenario { title, expect, .. } = old.clone();
+    *old == Scenario { title, expect, ..new.clone() }
 }
 
 #[cfg(test)]
@@ -254,7 +257,7 @@ mod tests {
 
     const PLAYHEAD: Time = Time(12_500_000);
 
-    fn design(replicas: u32) -> RunConfig {
+    fn design(replicas: u32) -> Scenario {
         let text = "
 version: 1
 until: 20s
@@ -263,7 +266,7 @@ workload:
   - {class: web, nodes: [web], arrivals: {poisson: {rate: 200}}, service: {fixed: 1ms}, calls: db}
   - {class: db, nodes: [db], service: {exponential: {mean: 4ms}}}
 ";
-        RunConfig::parse_with(text, &[("nodes.1.count", &replicas.to_string())]).unwrap()
+        Scenario::parse_with(text, &[("nodes.1.count", &replicas.to_string())]).unwrap()
     }
 
     fn paused_player() -> Player {
@@ -347,7 +350,7 @@ workload:
         let mut player = paused_player();
         let overrides = [goal, ("workload.1.service", "{fixed: 8ms}")];
         player
-            .load_design(RunConfig::parse_with(&design(4).to_yaml(), &overrides).unwrap())
+            .load_design(Scenario::parse_with(&design(4).to_yaml(), &overrides).unwrap())
             .unwrap();
         player.seek(PLAYHEAD);
         assert!(!whole_system(&mut player).awaits_confirmation());
@@ -358,9 +361,9 @@ workload:
         player.seek(Time(17_000_000));
         let guess = whole_system(&mut player);
         assert!(guess.awaits_confirmation());
-        let text = serde_json::to_string(&Confirmation::all(&guess.run.config)).unwrap();
+        let text = serde_json::to_string(&Confirmation::all(&guess.run.scenario)).unwrap();
         let confirmations: Vec<Confirmation> = switchyard_api::scenario::from_text(&text).unwrap();
-        player.confirm_causes(&guess.run.config, confirmations.clone());
+        player.confirm_causes(&guess.run.scenario, confirmations.clone());
         assert_eq!(
             whole_system(&mut player).diagnosis.headline.en,
             "The removal of db2, db3, db4 at 12.5 s overloaded db."
@@ -368,7 +371,7 @@ workload:
 
         player.apply_input(Input::Pause("web".into())).unwrap();
         assert!(whole_system(&mut player).awaits_confirmation());
-        player.confirm_causes(&guess.run.config, confirmations);
+        player.confirm_causes(&guess.run.scenario, confirmations);
         assert!(whole_system(&mut player).awaits_confirmation(), "the results are stale");
     }
 
@@ -381,11 +384,11 @@ workload:
         ];
         let mut player = paused_player();
         player
-            .load_design(RunConfig::parse_with(&design(1).to_yaml(), &overrides).unwrap())
+            .load_design(Scenario::parse_with(&design(1).to_yaml(), &overrides).unwrap())
             .unwrap();
         player.seek(PLAYHEAD);
-        let config = Rc::clone(&whole_system(&mut player).run.config);
-        player.confirm_causes(&config, Confirmation::all(&config));
+        let scenario = Rc::clone(&whole_system(&mut player).run.scenario);
+        player.confirm_causes(&scenario, Confirmation::all(&scenario));
         let headline = &whole_system(&mut player).diagnosis.headline;
         assert!(headline.en.ends_with("consecutive_errors ejects replicas."), "{headline:?}");
         assert!(headline.zh.ends_with("consecutive_errors 摘除了副本。"), "{headline:?}");

@@ -14,7 +14,7 @@ use switchyard_api::place::Place;
 use switchyard_api::queue::Queue;
 use switchyard_api::race::WorkCounts;
 use switchyard_api::retry::Retry;
-use switchyard_api::scenario::{Policies, RunConfig, Scenario, from_text};
+use switchyard_api::scenario::{Policies, Scenario, from_text};
 use switchyard_api::script::{Role, ScriptError};
 use switchyard_api::session::Session;
 use switchyard_api::view::TaskPhase;
@@ -75,7 +75,7 @@ pub struct Row {
     pub policy: ComparedPolicy,
     /// The result, or `None` until it has been computed.
     pub outcome: Option<Outcome>,
-    config: Rc<RunConfig>,
+    scenario: Rc<Scenario>,
 }
 
 /// A metric of a whole run, for which lower is better.
@@ -186,28 +186,31 @@ pub struct PolicyComparison {
 impl PolicyComparison {
     /// Starts a comparison. Rows of an `earlier` comparison are reused if their configuration is
     /// unchanged, so editing the script costs only one run.
-    pub fn new(config: &RunConfig, role: Role, earlier: Option<&Self>) -> Self {
-        let earlier_row = |policy: ComparedPolicy, config: &RunConfig| {
+    pub fn new(scenario: &Scenario, role: Role, earlier: Option<&Self>) -> Self {
+        let earlier_row = |policy: ComparedPolicy, scenario: &Scenario| {
             let rows = &earlier.filter(|earlier| earlier.role == role)?.rows;
-            rows.iter().find(|row| row.policy == policy && *row.config == *config).cloned()
+            rows.iter().find(|row| row.policy == policy && *row.scenario == *scenario).cloned()
         };
-        let row = |policy, config: RunConfig| {
-            earlier_row(policy, &config).unwrap_or_else(|| Row {
+        let row = |policy, scenario: Scenario| {
+            earlier_row(policy, &scenario).unwrap_or_else(|| Row {
                 policy,
                 outcome: None,
-                config: Rc::new(config),
+                scenario: Rc::new(scenario),
             })
         };
         let builtin = builtin_policy_keys(role).iter().filter_map(|key| {
-            let mut scenario = config.scenario.clone();
-            scenario.policies = with_builtin(&scenario.policies, role, key)?;
-            let config = effective::with_policy_from(config, scenario, role);
-            Some(row(ComparedPolicy::Builtin(key), config))
+            let mut changed = scenario.clone();
+            changed.policies = with_builtin(&changed.policies, role, key)?;
+            let scenario = effective::with_policy_from(scenario, changed, role);
+            Some(row(ComparedPolicy::Builtin(key), scenario))
         });
-        let mut rows: Vec<_> =
-            [row(ComparedPolicy::UserScript, config.clone())].into_iter().chain(builtin).collect();
+        let mut rows: Vec<_> = [row(ComparedPolicy::UserScript, scenario.clone())]
+            .into_iter()
+            .chain(builtin)
+            .collect();
         rows.extend(
-            rows.get(1).and_then(|simplest| earlier_row(ComparedPolicy::Optimum, &simplest.config)),
+            rows.get(1)
+                .and_then(|simplest| earlier_row(ComparedPolicy::Optimum, &simplest.scenario)),
         );
         Self { role, rows, running: None }
     }
@@ -215,13 +218,9 @@ impl PolicyComparison {
     /// Simulates until `is_out_of_time` returns true. Returns whether every row has an outcome.
     pub fn advance(&mut self, mut is_out_of_time: impl FnMut() -> bool) -> bool {
         while let Some(index) = self.rows.iter().position(|row| row.outcome.is_none()) {
-            let config = Rc::clone(&self.rows[index].config);
+            let scenario = Rc::clone(&self.rows[index].scenario);
             let start_run = || {
-                Some((
-                    Session::from_config_with_event_limit(RunConfig::clone(&config), EVENTS_MAX)
-                        .ok()?,
-                    0,
-                ))
+                Some((Session::with_event_limit(Scenario::clone(&scenario), EVENTS_MAX).ok()?, 0))
             };
             let Some((mut session, steps)) = self.running.take().or_else(start_run) else {
                 // The scenario does not allow this policy.
@@ -237,7 +236,7 @@ impl PolicyComparison {
                     self.rows.push(Row {
                         policy: ComparedPolicy::Optimum,
                         outcome: Some(best),
-                        config,
+                        scenario,
                     });
                 }
                 self.rows[index].outcome = Some(outcome);
@@ -261,11 +260,7 @@ fn outcome(session: &Session, role: Role) -> Outcome {
     }
     let view = session.view();
     let value = |measure: &ComparisonMetric| {
-        expect::measured_value(
-            &view,
-            session.world(),
-            &measure.expectation_key(session.model().written_scenario()),
-        )
+        expect::measured_value(&view, session.world(), &measure.expectation_key(session.model()))
     };
     let values = comparison_metrics(role).iter().map(value).collect();
     let is_small = role == Role::Queue && view.tally.arrived <= JOBS_MAX as u64;
@@ -309,12 +304,11 @@ fn optimum(session: &Session, fcfs_outcome: &Outcome) -> Option<Outcome> {
     let model = session.model();
     let view = session.view();
     let tasks_are_independent = model.sources().all(|source| {
-        source.clients().is_none() && source.tasks().iter().all(|task| task.after.is_empty())
+        source.clients.is_none() && source.tasks.iter().all(|task| task.after.is_empty())
     });
     // Resource 0 is the CPU.
     let has_one_processor = matches!(&view.workers[..], [only] if only.capacity[0] <= 1.0);
-    if !tasks_are_independent || !has_one_processor || !model.script().is_empty() || bars.is_empty()
-    {
+    if !tasks_are_independent || !has_one_processor || !model.script.is_empty() || bars.is_empty() {
         return None;
     }
 

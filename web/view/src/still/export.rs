@@ -131,7 +131,7 @@ impl ExportRequest {
     fn open_session(&self) -> Result<(Session, Time), String> {
         let mut run_link =
             RunLink::decode(&self.run_fragment).map_err(|error| error.to_string())?;
-        let link = &mut run_link.link;
+        let link = &mut run_link;
         link.tree = BranchTree::single_branch(link.inputs().to_vec());
         // The fingerprint is a hash of the run at the link's time, but the session opens at the
         // start.
@@ -163,9 +163,9 @@ const BATCH_STEPS: u64 = 1_000;
 
 /// Simulates the run up to `at` and returns its data in the format `data`.
 fn export_data(data: DataExport, session: &Session, at: Time, lang: Lang) -> io::Result<String> {
-    let config = session.to_config();
+    let scenario = session.to_scenario();
     let mut world =
-        World::from_config(&config).map_err(|problem| io::Error::other(problem.to_string()))?;
+        World::new(&scenario).map_err(|problem| io::Error::other(problem.to_string()))?;
 
     let mut out = Vec::new();
     match data {
@@ -197,7 +197,7 @@ fn export_data(data: DataExport, session: &Session, at: Time, lang: Lang) -> io:
             clocks.write(&world, &mut out)?;
         }
         DataExport::Database => {
-            return match save_run(builtin::key_of_config(&config).unwrap_or("page"), &config, at) {
+            return match save_run(builtin::key_of(&scenario).unwrap_or("page"), &scenario, at) {
                 Ok(file) => Ok(STANDARD.encode(file)),
                 Err(SaveFailure::Scenario(problem)) => Err(io::Error::other(problem.to_string())),
                 Err(SaveFailure::TooLong) => {

@@ -81,7 +81,7 @@ pub fn draw(svg: &mut SvgBuilder, frame: &Frame, lang: Lang, width: f64) -> f64 
 /// share one class, but have a colour each.
 fn spans_by_job(frame: &Frame) -> Option<Vec<Span>> {
     let session = frame.session();
-    let scenario = &session.config().scenario;
+    let scenario = &session.scenario();
     let jobs = &scenario.workload.first()?.tasks;
     if !JobSet::is_table_run(scenario) || jobs.len() > JOBS_MAX {
         return None;

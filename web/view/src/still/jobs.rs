@@ -38,17 +38,17 @@ impl TableOfJobs {
     pub fn from_frame(frame: &Frame) -> Option<Self> {
         let session = frame.session();
         // Reading a table copies its tasks, of which another scenario may have a million.
-        let count: usize = session.model().sources().map(|source| source.tasks().len()).sum();
+        let count: usize = session.model().sources().map(|source| source.tasks.len()).sum();
         if !(1..=JOBS_MAX).contains(&count) || !session.inputs().is_empty() {
             return None;
         }
 
         // The knob describes its change in the summary, which a table's run does not have.
-        let mut config = session.config().clone();
-        if JobSet::is_table_run(&config.scenario) {
-            config.scenario.summary.clear();
+        let mut scenario = session.scenario().clone();
+        if JobSet::is_table_run(&scenario) {
+            scenario.summary.clear();
         }
-        let (set, method) = JobSet::from_config(&config, SchedulingRules::default().into())?;
+        let (set, method) = JobSet::from_scenario(&scenario, SchedulingRules::default().into())?;
         Some(Self { set, method })
     }
 
@@ -254,7 +254,7 @@ mod tests {
         let rules = SchedulingRules { quantum: Duration::from_secs(3), ..Default::default() };
         let set = JobSet { jobs, io, settings: rules.into() };
 
-        let mut player = Player::new(set.config(SchedulingMethod::Basic(method))).unwrap();
+        let mut player = Player::new(set.scenario(SchedulingMethod::Basic(method))).unwrap();
         let svg = still::draw(&mut player, at, &FigureOptions { kind, ..Default::default() });
         let texts = svg.split("</text>").map(|part| part.rsplit('>').next().unwrap());
         format!("|{}", texts.collect::<Vec<_>>().join("|"))

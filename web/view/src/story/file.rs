@@ -11,7 +11,7 @@ use switchyard_api::exercise::LocalisedText;
 use switchyard_api::packing::{pack, unpack};
 use switchyard_api::predicate::Predicate;
 use switchyard_api::scenario::model::Model;
-use switchyard_api::scenario::{Input, RunConfig, ScenarioError, Step, to_inline_yaml};
+use switchyard_api::scenario::{Input, Scenario, ScenarioError, Step, to_inline_yaml};
 use switchyard_api::yaml::{self, Node, NodeDeserializer, Pair, ReadError, Value};
 use switchyard_api::{builtin, hint};
 use switchyard_text::{Message, localise, message, phrase, suggestion_suffix};
@@ -36,7 +36,7 @@ pub struct Story {
     /// The title.
     pub title: LocalisedText,
     /// The run, with the file's settings applied.
-    pub config: RunConfig,
+    pub scenario: Scenario,
     /// Whether the sentences describe only the undisturbed run, and so follow no branch.
     pub is_exact: bool,
     /// Whether messages and entries have plain words for names, until a step shows all parts.
@@ -108,10 +108,10 @@ impl Story {
     pub fn to_yaml(&self) -> String {
         // Writing to a string does not fail.
         let mut file = format!("version: 1\ntitle: {}\nscenario:", format_text(&self.title));
-        match library::builtin_index_of(&self.config).and_then(|it| library::builtins().nth(it)) {
+        match library::builtin_index_of(&self.scenario).and_then(|it| library::builtins().nth(it)) {
             Some((key, _)) => _ = write!(file, " {key}"),
             None => {
-                for line in self.config.to_yaml().lines() {
+                for line in self.scenario.to_yaml().lines() {
                     _ = write!(file, "\n  {line}");
                 }
             }
@@ -180,7 +180,7 @@ fn read_story(root: &Node) -> Result<Story, ReadError> {
     let title = field(root, "title", read_localised)?.unwrap_or_default();
     let is_exact = field(root, "exact", read_flag)?.unwrap_or(false);
     let is_plain = field(root, "plain", read_flag)?.unwrap_or(false);
-    let config = read_config(root)?;
+    let scenario = read_scenario(root)?;
 
     let nodes = root.get("steps").map_or(&[][..], items);
     if !(1..=STEPS_MAX).contains(&nodes.len()) {
@@ -191,27 +191,27 @@ fn read_story(root: &Node) -> Result<Story, ReadError> {
     let mut shown = if nodes[0].get("show").is_some() { Parts::NONE } else { Parts::ALL };
     let mut steps = Vec::new();
     for (index, node) in nodes.iter().enumerate() {
-        let step = read_step(node, shown, &config)
+        let step = read_step(node, shown, &scenario)
             .map_err(|error| error.with_parent_index(index).with_parent_key("steps"))?;
         shown = step.shown;
         steps.push(step);
     }
-    Ok(Story { title, config, is_exact, is_plain, steps })
+    Ok(Story { title, scenario, is_exact, is_plain, steps })
 }
 
-fn read_config(root: &Node) -> Result<RunConfig, ReadError> {
+fn read_scenario(root: &Node) -> Result<Scenario, ReadError> {
     let invalid = |key: &str, error: ScenarioError| {
         let path = format!("{key}.{}", error.path);
         error_at(root, path.trim_end_matches('.'), Message::verbatim(error.message))
     };
     let scenario =
         field(root, "scenario", |it| serde_json::Value::deserialize(NodeDeserializer(it)));
-    let mut config = match scenario?.unwrap_or_default() {
-        serde_json::Value::String(key) => builtin::config(&key).ok_or_else(|| {
+    let mut scenario = match scenario?.unwrap_or_default() {
+        serde_json::Value::String(key) => builtin::scenario(&key).ok_or_else(|| {
             let keys: Vec<_> = library::builtins().map(|(key, _)| key).collect();
             error_at(root, "scenario", describe_unknown(&key, &keys))
         })?,
-        map => RunConfig::parse(&map.to_string()).map_err(|error| invalid("scenario", error))?,
+        map => Scenario::parse(&map.to_string()).map_err(|error| invalid("scenario", error))?,
     };
 
     let settings = field(root, "set", |node| bounded(node)?.iter().map(read_text).collect());
@@ -219,19 +219,19 @@ fn read_config(root: &Node) -> Result<RunConfig, ReadError> {
     if !settings.is_empty() {
         let pairs: Vec<_> =
             settings.iter().map(|text| text.split_once('=').unwrap_or((text, ""))).collect();
-        config = config.into_overridden(&pairs).map_err(|error| invalid("set", error))?;
+        scenario = scenario.into_overridden(&pairs).map_err(|error| invalid("set", error))?;
     }
-    if config.has_script() {
+    if scenario.has_script() {
         return Err(error_at(root, "scenario", describe_script()));
     }
-    Ok(config)
+    Ok(scenario)
 }
 
-fn read_step(node: &Node, shown: Parts, config: &RunConfig) -> Result<StoryStep, ReadError> {
+fn read_step(node: &Node, shown: Parts, scenario: &Scenario) -> Result<StoryStep, ReadError> {
     check_keys(node, &STEP_KEYS, &["say"])?;
     let mut when = None;
     if let Some(text) = field(node, "when", read_text)? {
-        let model = Model::new(config);
+        let model = Model::new(scenario);
         let checked = Predicate::parse(&text).and_then(|condition| {
             condition.check_names(&model.condition_names()).map(|()| condition)
         });

@@ -88,7 +88,7 @@ impl Reading {
     /// # Errors
     /// Returns an error if the run is invalid, or if the first step never comes.
     pub fn open(source: Story, address: &str, limits: Limits) -> Result<(Self, Player), String> {
-        let mut player = Player::new(source.config.clone())?;
+        let mut player = Player::new(source.scenario.clone())?;
         player.rewind_to(Time::ZERO);
         let mut reading = Self {
             address: address.into(),

@@ -35,11 +35,11 @@ pub struct Recording {
 impl Recording {
     /// Starts a story without steps about the run in `session`.
     pub fn new(session: &Session, title: &str) -> Self {
-        let config = session.config().clone();
+        let scenario = session.scenario().clone();
         Self {
             story: Story {
                 title: title.into(),
-                config,
+                scenario,
                 is_exact: true,
                 is_plain: false,
                 steps: Vec::new(),
@@ -73,9 +73,9 @@ impl Recording {
     /// # Errors
     /// Returns an error if the scenario or an input is invalid.
     pub fn player(&self) -> Result<Player, String> {
-        let mut run_link = RunLink::from_config(self.story.config.clone());
-        run_link.link.tree = BranchTree::single_branch(self.inputs.clone());
-        run_link.link.at = self.last_time().unwrap_or_default();
+        let mut run_link = RunLink::from_scenario(self.story.scenario.clone());
+        run_link.tree = BranchTree::single_branch(self.inputs.clone());
+        run_link.at = self.last_time().unwrap_or_default();
         let mut player = Player::open(run_link)?;
         player.set_playing(false);
         Ok(player)
@@ -125,7 +125,7 @@ impl Recording {
     pub fn obstacle(&self, session: &Session) -> Option<Text> {
         let start = self.last_time().unwrap_or_default();
         let earlier = session.inputs().iter().take_while(|step| step.at <= start);
-        let is_other_run = !self.times.is_empty() && *session.config() != self.story.config;
+        let is_other_run = !self.times.is_empty() && *session.scenario() != self.story.scenario;
         if self.times.len() == STEPS_MAX {
             Some(Text::RecorderFull)
         } else if is_other_run || !earlier.eq(&self.inputs) {
@@ -143,7 +143,7 @@ impl Recording {
         if self.obstacle(session).is_some() {
             return;
         }
-        self.story.config.clone_from(session.config());
+        self.story.scenario.clone_from(session.scenario());
         let now = session.now();
         let start = self.last_time().unwrap_or_default();
         let shown = self.story.steps.last().map_or(Parts::ALL, |step| step.shown);

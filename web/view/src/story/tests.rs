@@ -144,11 +144,11 @@ fn half_the_tempo_doubles_the_length_of_every_motion() {
 fn every_built_in_story_ends_with_the_trial_that_its_button_names() {
     let mut trials = Vec::new();
     for key in builtin_keys().filter(|key| *key != OPENING_STORY) {
-        let Story { config, steps, .. } = builtin(key);
+        let Story { scenario, steps, .. } = builtin(key);
         let label = steps.last().unwrap().button.as_ref().expect(key).translate("en");
         let target = match Trial::after(key).expect(key) {
             Trial::Knob(index) => {
-                let knob = Knob::for_config(&config, Lang::En).unwrap();
+                let knob = Knob::for_scenario(&scenario, Lang::En).unwrap();
                 assert_ne!(index, knob.chosen, "{key}");
                 knob.choices[index].label.replace('\u{a0}', " ")
             }
@@ -378,8 +378,8 @@ fn a_story_survives_being_written_and_packed() {
 
 #[test]
 fn a_recording_replays_the_points_at_which_the_teacher_paused() {
-    let config = switchyard_api::builtin::config("raft-sandbox").unwrap();
-    let mut player = Player::new(config).unwrap();
+    let scenario = switchyard_api::builtin::scenario("raft-sandbox").unwrap();
+    let mut player = Player::new(scenario).unwrap();
     let mut recording = Recording::new(&player.session().borrow(), "A \"title\": #1");
     let mut states = Vec::new();
     for (crash_at, pause_at) in

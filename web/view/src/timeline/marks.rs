@@ -6,7 +6,7 @@ use switchyard_api::clock::Time;
 use switchyard_api::consensus::raft::{TransferStep, Why};
 use switchyard_api::guard::Circuit;
 use switchyard_api::heal::Remedy;
-use switchyard_api::scenario::{Input, Intervention, Step};
+use switchyard_api::scenario::{Input, Step};
 use switchyard_api::trace::{
     DiskEvent, Event, EventKind, JobEvent, ReconfiguredPart, ResilienceEvent, RetirementReason,
     ScalingEvent, Site,
@@ -68,8 +68,7 @@ pub fn for_event(kind: &EventKind) -> Option<(MarkKind, Text)> {
 pub fn for_event_after(event: &Event, steps: [&[Step]; 2]) -> Option<(MarkKind, Text)> {
     if matches!(event.kind, EventKind::NetworkCut { .. }) {
         let mut simultaneous = steps.into_iter().flatten().filter(|step| step.at == event.at);
-        let is_mend =
-            |step: &Step| matches!(step.input.intervention(), Some(Intervention::MendLink(..)));
+        let is_mend = |step: &Step| matches!(step.input, Input::MendLink(..));
         if event.site == Site::Gateway && simultaneous.any(is_mend) {
             return Some((Recovered, Text::MarkLinkMended));
         }
@@ -79,10 +78,8 @@ pub fn for_event_after(event: &Event, steps: [&[Step]; 2]) -> Option<(MarkKind, 
 
 /// Returns the times of up to `max_count` cache flushes that take effect, latest first.
 pub fn flush_times([script, inputs]: [&[Step]; 2], max_count: usize) -> Vec<Time> {
-    let is_flush =
-        |input: &Input| matches!(input.intervention(), Some(Intervention::FlushCache(_)));
-    let cancellation =
-        inputs.iter().find(|step| step.input.intervention() == Some(Intervention::CancelFaults));
+    let is_flush = |input: &Input| matches!(input, Input::Flush(_));
+    let cancellation = inputs.iter().find(|step| step.input == Input::CancelFaults);
     let scripted = script.iter().filter(|step| cancellation.is_none_or(|it| step.at <= it.at));
     let flushes = scripted.chain(inputs).filter(|step| is_flush(&step.input));
     let mut times: Vec<_> = flushes.map(|step| step.at).take(max_count).collect();

@@ -94,7 +94,7 @@ fn findings(frame: &Frame, lang: Lang) -> Vec<String> {
     ];
 
     let was_read =
-        frame.session().model().script().iter().any(|step| matches!(step.input, Input::Read(_)));
+        frame.session().model().script.iter().any(|step| matches!(step.input, Input::Read(_)));
     let mut found = Vec::new();
     if was_read && control.stale_reads == 0 {
         found.push(lang.translate_with(Text::EndStale, &["0"]));

@@ -14,7 +14,7 @@ use crate::text::{Lang, Text};
 use switchyard_api::clock::Duration;
 use switchyard_api::consensus::Role;
 use switchyard_api::ids::Seq;
-use switchyard_api::scenario::{FOLLOWER, Input, Intervention, LEADER, OTHER_CONTROL_NODES, Step};
+use switchyard_api::scenario::{FOLLOWER, Input, LEADER, OTHER_CONTROL_NODES, Step};
 use switchyard_api::trace::{Event, EventKind, Site};
 use switchyard_api::view::{ControlView, Health, View};
 use switchyard_text::{capitalised, remove_cjk_spaces};
@@ -64,23 +64,23 @@ fn describe_action(frame: &Frame, lang: Lang, input: &Input) -> Option<String> {
         }
         _ => None,
     };
-    Some(match (input, input.intervention()) {
-        (_, Some(Intervention::DelayMessage { .. })) => fill(Text::YouDelayed, message()?),
-        (_, Some(Intervention::MendLink(first, second))) => word(Text::YouMended, &[first, second]),
-        (Input::Drop(_), _) => fill(Text::YouDropped, message()?),
-        (Input::Crash(node), _) => fill(Text::YouCrashed, target_name(lang, node)),
-        (Input::Restart(node), _) => fill(Text::YouRestarted, target_name(lang, node)),
-        (Input::Pause(node), _) => fill(Text::YouPaused, target_name(lang, node)),
-        (Input::Resume(node), _) => fill(Text::YouResumed, target_name(lang, node)),
-        (Input::Timeout(node), _) => fill(Text::YouTimedOut, target_name(lang, node)),
-        (Input::Isolate(node), _) => fill(Text::YouCutOff, target_name(lang, node)),
-        (Input::Partition(groups), _) => describe_partition(lang, groups, &word),
-        (Input::Heal(_), _) => fill(Text::YouHealed, ""),
-        (Input::Submit(submit), _) if submit.count > 1 => {
+    Some(match input {
+        Input::DelayMessage { .. } => fill(Text::YouDelayed, message()?),
+        Input::MendLink(first, second) => word(Text::YouMended, &[first, second]),
+        Input::Drop(_) => fill(Text::YouDropped, message()?),
+        Input::Crash(node) => fill(Text::YouCrashed, target_name(lang, node)),
+        Input::Restart(node) => fill(Text::YouRestarted, target_name(lang, node)),
+        Input::Pause(node) => fill(Text::YouPaused, target_name(lang, node)),
+        Input::Resume(node) => fill(Text::YouResumed, target_name(lang, node)),
+        Input::Timeout(node) => fill(Text::YouTimedOut, target_name(lang, node)),
+        Input::Isolate(node) => fill(Text::YouCutOff, target_name(lang, node)),
+        Input::Partition(groups) => describe_partition(lang, groups, &word),
+        Input::Heal(_) => fill(Text::YouHealed, ""),
+        Input::Submit(submit) if submit.count > 1 => {
             fill(Text::YouSentBurst, &submit.count.to_string())
         }
-        (Input::Submit(_), _) => fill(Text::YouSent, &frame.task_name(frame.followed_task?)),
-        (Input::Write(character), _) => fill(Text::YouWrote, &character.to_string()),
+        Input::Submit(_) => fill(Text::YouSent, &frame.task_name(frame.followed_task?)),
+        Input::Write(character) => fill(Text::YouWrote, &character.to_string()),
         _ => return None,
     })
 }
@@ -218,9 +218,7 @@ fn is_settled(view: &View, leader: &ControlView) -> bool {
 fn describe_fault(lang: Lang, step: &Step) -> String {
     let (text, target) = match &step.input {
         input if input.target_message().is_some() => (Text::PendingNetworkFault, ""),
-        input if matches!(input.intervention(), Some(Intervention::FlushCache(_))) => {
-            (Text::MarkFlush, "")
-        }
+        Input::Flush(_) => (Text::MarkFlush, ""),
         Input::Crash(node) => (Text::MarkCrashes, node.as_str()),
         Input::Pause(node) => (Text::MarkStalls, node.as_str()),
         Input::Stall(stall) => (Text::MarkStalls, stall.node.as_str()),

@@ -28,7 +28,7 @@ pub fn describe_incident(
         frame
             .session()
             .model()
-            .alarms()
+            .alarms
             .get(usize::from(index))
             .map(|alarm| alarm.name.clone())
             .unwrap_or_default()

@@ -18,7 +18,7 @@ pub(super) fn describe_job_event(
     let session = frame.session();
     let scenario = session.model();
     let task_name = |task| frame.task_name(task);
-    let spec = |job: u16| scenario.batch().as_ref()?.jobs.get(usize::from(job));
+    let spec = |job: u16| scenario.batch.as_ref()?.jobs.get(usize::from(job));
     let name = |job| job_name(frame, lang, job);
 
     match event {
@@ -29,7 +29,7 @@ pub(super) fn describe_job_event(
             let stage_name =
                 spec(job).and_then(|job| job.stages.get(usize::from(stage))?.name.as_deref());
             let stage = stage_name.map_or((stage + 1).to_string(), |stage_name| {
-                class_name(lang, scenario.title(), stage_name).to_owned()
+                class_name(lang, &scenario.title, stage_name).to_owned()
             });
             fill(Text::EventStageBegan, &[&name(job), &stage, &tasks])
         }
@@ -79,6 +79,6 @@ pub(super) fn describe_job_event(
 pub(super) fn job_name(frame: &Frame, lang: Lang, index: u16) -> String {
     let session = frame.session();
     let scenario = session.model();
-    let job = scenario.batch().as_ref().and_then(|batch| batch.jobs.get(usize::from(index)));
-    job.map_or("", |job| class_name(lang, scenario.title(), &job.name)).to_owned()
+    let job = scenario.batch.as_ref().and_then(|batch| batch.jobs.get(usize::from(index)));
+    job.map_or("", |job| class_name(lang, &scenario.title, &job.name)).to_owned()
 }

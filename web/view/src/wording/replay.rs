@@ -3,7 +3,7 @@
 use super::headline::target_name;
 use crate::frame::{Frame, ReplayPhase};
 use crate::text::{Lang, Text};
-use switchyard_api::scenario::{Input, Intervention};
+use switchyard_api::scenario::Input;
 
 /// Returns the headline of `frame`, whose usual one is `plain`. A replay says that it is one, and
 /// announces its first input.
@@ -26,9 +26,7 @@ fn announce(lang: Lang, input: &Input) -> String {
         Input::Partition(_) | Input::Cut(_) | Input::Isolate(_) => (Text::ReplayCut, ""),
         Input::Submit(_) | Input::Write(_) => (Text::ReplayWork, ""),
         Input::AddNode(_) | Input::Drain(_) | Input::Uncordon(_) => (Text::ReplayWorkers, ""),
-        _ if matches!(input.intervention(), Some(Intervention::SetLoad { .. })) => {
-            (Text::ReplayLoad, "")
-        }
+        Input::SetLoad(_) => (Text::ReplayLoad, ""),
         _ if input.sets_policy() => (Text::ReplayPolicy, ""),
         _ => (Text::ReplayOther, ""),
     };

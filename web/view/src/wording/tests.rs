@@ -13,7 +13,7 @@ use switchyard_api::builtin;
 use switchyard_api::clock::{Duration, Time};
 use switchyard_api::consensus::Role;
 use switchyard_api::rng::Rng;
-use switchyard_api::scenario::{All, Input, Intervention, Scenario};
+use switchyard_api::scenario::{All, Input, Scenario};
 use switchyard_api::trace::{EventKind, Site};
 use switchyard_api::view::{ControlView, EntryKind, Health, MessageView, TaskStatus};
 use switchyard_support::scope::quick_or_full;
@@ -129,7 +129,7 @@ fn pending_faults_are_named_until_they_are_cancelled() {
     player.apply_input(Input::Isolate("n1".into())).unwrap();
     let notice = describe_pending_faults(&player.frame(), Lang::En).unwrap();
     assert!(notice.contains("w7 crashes at 8\u{a0}s, the leader crashes at 20"), "{notice}");
-    player.apply_input(Intervention::CancelFaults.into()).unwrap();
+    player.apply_input(Input::CancelFaults).unwrap();
     assert_eq!(describe_pending_faults(&player.frame(), Lang::En), None);
     assert_eq!(
         cluster_headline(&player.frame(), Lang::En).unwrap(),

@@ -3,9 +3,9 @@
 //! The page already includes the core's scenario parser, but that accepts at most 10 MB. Explicitly
 //! listed tasks, of which a log may have millions, are therefore sent separately from the scenario.
 
-use crate::library::{ImportedConfig, OpenError, OpenResult};
+use crate::library::{Imported, OpenError, OpenResult};
 use serde::{Deserialize, Serialize};
-use switchyard_api::scenario::{AddedScenarioKeys, RunConfig, Scenario, TaskSpec, from_text};
+use switchyard_api::scenario::{Scenario, TaskSpec, from_text};
 
 #[derive(Serialize, Deserialize)]
 struct EncodedContents {
@@ -13,8 +13,6 @@ struct EncodedContents {
     scenario: String,
     /// The listed tasks of each workload source.
     tasks: Vec<Vec<TaskSpec>>,
-    /// The scenario keys that `Scenario` has no field for.
-    additions: AddedScenarioKeys,
     /// Notes on the parts of the file that the import left out.
     ignored: Vec<String>,
 }
@@ -22,21 +20,15 @@ struct EncodedContents {
 /// Serialises the result of opening a file, to be sent to the page.
 pub fn encode(opened: OpenResult) -> String {
     const KEYS_ARE_STRINGS: &str = "the keys of a scenario are texts";
-    let parts = opened.map(
-        |ImportedConfig { config: RunConfig { mut scenario, additions, .. }, ignored }| {
-            let tasks = scenario
-                .workload
-                .iter_mut()
-                .map(|source| std::mem::take(&mut source.tasks))
-                .collect();
-            EncodedContents {
-                scenario: serde_json::to_string(&scenario).expect(KEYS_ARE_STRINGS),
-                tasks,
-                additions,
-                ignored,
-            }
-        },
-    );
+    let parts = opened.map(|Imported { mut scenario, ignored }| {
+        let tasks =
+            scenario.workload.iter_mut().map(|source| std::mem::take(&mut source.tasks)).collect();
+        EncodedContents {
+            scenario: serde_json::to_string(&scenario).expect(KEYS_ARE_STRINGS),
+            tasks,
+            ignored,
+        }
+    });
     serde_json::to_string(&parts).expect(KEYS_ARE_STRINGS)
 }
 
@@ -47,12 +39,12 @@ pub fn encode(opened: OpenResult) -> String {
 pub fn decode(answer: &str) -> OpenResult {
     let parts: Result<EncodedContents, OpenError> =
         serde_json::from_str(answer).map_err(|error| error.to_string())?;
-    let EncodedContents { scenario, tasks, additions, ignored } = parts?;
+    let EncodedContents { scenario, tasks, ignored } = parts?;
     let mut scenario: Scenario = from_text(&scenario)?;
     for (source, tasks) in scenario.workload.iter_mut().zip(tasks) {
         source.tasks = tasks;
     }
-    Ok(ImportedConfig { config: RunConfig::new(scenario, additions), ignored })
+    Ok(Imported { scenario: scenario, ignored })
 }
 
 #[cfg(test)]
@@ -85,12 +77,12 @@ mod tests {
     #[test]
     fn encoding_round_trips_tasks_beyond_the_scenario_size_limit() {
         let text = "{version: 1, context_switch: 1, nodes: [{}], workload: [{tasks: [{work: 1}]}]}";
-        let mut config = library::parse(text).unwrap();
-        let scenario = &mut config.scenario;
+        let mut scenario = library::parse(text).unwrap();
+
         let task =
             TaskSpec { name: Some("a".repeat(1_000)), ..scenario.workload[0].tasks[0].clone() };
         scenario.workload[0].tasks = vec![task; TEXT_LIMIT / 1_000];
-        let opened = Ok(ImportedConfig { config, ignored: Vec::new() });
+        let opened = Ok(Imported { scenario, ignored: Vec::new() });
         assert!(decode(&encode(opened.clone())) == opened);
     }
 }

@@ -7,7 +7,7 @@ use switchyard_base::clock::Time;
 use switchyard_consensus::paxos::inspect::lock_value_name;
 use switchyard_consensus::{Ballot, ControlPolicy, ReplicaView, Term};
 use switchyard_diagram::{Text, text};
-use switchyard_scenario::{DirectedLink, Impair, Input, RunConfig, Slow, Step};
+use switchyard_scenario::{DirectedLink, Impair, Input, Scenario, Slow, Step};
 use switchyard_trace::predicate::{Facts as _, NodeState};
 use switchyard_world::view::ControlView;
 use switchyard_world::world::World;
@@ -17,11 +17,10 @@ const ENTRIES_SHOWN: usize = 8;
 /// Appends to each line the term and the log of every replica that is up and has changed since the
 /// previous line. `lines` must be in time order.
 pub(super) fn add_replica_states(
-    config: &RunConfig,
+    scenario: &Scenario,
     lines: impl Iterator<Item = (Time, Text)>,
 ) -> Result<Vec<Text>, String> {
-    let scenario = &config.scenario;
-    let mut world = World::from_config(config).map_err(|problem| problem.to_string())?;
+    let mut world = World::new(scenario).map_err(|problem| problem.to_string())?;
     let mut before = Vec::new();
     let with_states = |(at, line): (Time, Text)| {
         let protocol = match &scenario.control {

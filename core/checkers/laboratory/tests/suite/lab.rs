@@ -263,10 +263,10 @@ fn hunt_accepts_a_metric_predicate_for_a_scheduler_scenario() {
     assert!(counterexample.steps >= 1, "{counterexample:?}");
     assert!(counterexample.steps < counterexample.steps_before, "{counterexample:?}");
     let mut world = switchyard_world::world::World::new(
-        &switchyard_session::link::decode(&counterexample.link).unwrap().scenario,
+        &switchyard_session::link::RunLink::decode(&counterexample.link).unwrap().scenario,
     )
     .unwrap();
-    world.run(switchyard_session::link::decode(&counterexample.link).unwrap().at, &mut ());
+    world.run(switchyard_session::link::RunLink::decode(&counterexample.link).unwrap().at, &mut ());
     let p99 = switchyard_world::expect::measured_value(&world.view(), &world, "all.response.p99");
     assert!(p99 > Some(2.0), "{p99:?}");
 }

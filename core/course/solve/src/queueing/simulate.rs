@@ -131,7 +131,8 @@ impl SimulationPlan {
                         // A source cannot be empty, so it gets arrivals that end before the first.
                         if source.tasks.is_empty() {
                             source.arrivals = Some(Arrivals::Poisson { rate: 1e-9 });
-                            source.service = Some(Distribution::Fixed(Duration::from_secs(1)));
+                            source.service =
+                                Some(Distribution::Fixed(Duration::from_secs(1)).into());
                             source.end = Some(Time(1));
                         }
                     }
@@ -212,7 +213,7 @@ impl SimulationPlan {
 
         Ok(Source {
             arrivals: Some(Arrivals::Poisson { rate }),
-            service: Some(distribution),
+            service: Some(distribution.into()),
             limit: Some(self.samples),
             priority: Some(class_index as i32),
             ..scenarios::empty_source(&format!("class {}", class_index + 1))

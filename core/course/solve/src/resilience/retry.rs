@@ -9,7 +9,8 @@ use switchyard_base::clock::{Duration, Time};
 use switchyard_base::policy::Value;
 use switchyard_policies::retry::{PendingRetry, Retry};
 use switchyard_scenario::{
-    Client, Distribution, Input, NodeSpec, Policies, Scenario, Source, Step, TaskSpec, VERSION,
+    Call, Calls, Client, Distribution, Input, NodeSpec, Policies, Scenario, Source, Step, TaskSpec,
+    VERSION,
 };
 use switchyard_trace::trace::{EventKind, Trace};
 use switchyard_world::world::World;
@@ -186,16 +187,21 @@ fn call_chain_scenario(case: &JsonInput) -> Result<Scenario, Problem> {
         let name = format!("w{}", index + 1);
         let begins = now + hop[0].as_millis()?;
         let work = hop[1].as_millis()?;
-        let calls = (index + 1 < hops.len()).then(|| format!("w{}", index + 2));
-        let source =
-            Source { class: name.clone(), nodes: vec![name.clone()], calls, ..Source::default() };
+        let calls =
+            (index + 1 < hops.len()).then(|| Calls::One(Call::to(&format!("w{}", index + 2))));
+        let source = Source {
+            class: name.clone(),
+            nodes: Some(vec![name.clone()]),
+            calls,
+            ..Source::default()
+        };
         scenario.workload.push(match index {
             0 => Source {
                 tasks: vec![TaskSpec { work, ..TaskSpec::default() }],
                 timeout: Some(case.read("budgetMs", JsonInput::as_millis)?),
                 ..source
             },
-            _ => Source { service: Some(Distribution::Fixed(work)), ..source },
+            _ => Source { service: Some(Distribution::Fixed(work).into()), ..source },
         });
 
         scenario.nodes.push(NodeSpec::default());

@@ -12,8 +12,7 @@ use switchyard_base::order::Sort as _;
 use switchyard_base::policy::Value;
 use switchyard_policies::queue::QueuePolicy;
 use switchyard_scenario::{
-    AddedScenarioKeys, IoBurst, Multiprogramming, NodeSpec, Policies, Problem, RunConfig, Scenario,
-    Source, TaskSpec, VERSION,
+    IoBurst, Multiprogramming, NodeSpec, Policies, Problem, Scenario, Source, TaskSpec, VERSION,
 };
 use switchyard_session::session::Session;
 use switchyard_text::translate;
@@ -151,7 +150,7 @@ impl JobSet {
     }
 
     /// Returns the configuration that simulates these jobs under `method`.
-    pub fn config(&self, method: SchedulingMethod) -> RunConfig {
+    pub fn scenario(&self, method: SchedulingMethod) -> Scenario {
         let task = |job: &Job| TaskSpec {
             name: Some(job.name.clone()),
             arrival: job.arrival,
@@ -167,7 +166,7 @@ impl JobSet {
         };
         let tasks = self.jobs.iter().map(task).collect();
 
-        let scenario = Scenario {
+        let mut scenario = Scenario {
             version: VERSION,
             nodes: vec![NodeSpec {
                 name: Some("CPU".to_owned()),
@@ -179,16 +178,15 @@ impl JobSet {
             ..Scenario::default()
         };
 
-        let mut additions = AddedScenarioKeys::default();
-        additions.context_switch = self.settings.context_switch;
-        additions.multiprogramming = self
+        scenario.context_switch = self.settings.context_switch;
+        scenario.multiprogramming = self
             .settings
             .memory_limit
             .map(|limit| Multiprogramming::new(limit, self.settings.admission));
-        for (job, bursts) in self.io.iter().enumerate() {
-            additions.set_io_bursts(0, job, bursts.clone());
+        for (task, bursts) in scenario.workload[0].tasks.iter_mut().zip(&self.io) {
+            task.io_bursts.clone_from(bursts);
         }
-        RunConfig::new(scenario, additions)
+        scenario
     }
 
     /// Returns the interval at which LRTF decides anew: one unit of time, or else the largest part of
@@ -226,23 +224,21 @@ impl JobSet {
 
     /// Recovers the jobs and the method from which `config` was built, if any. Settings that
     /// `config` does not record come from `settings`.
-    pub fn from_config(
-        config: &RunConfig,
+    pub fn from_scenario(
+        scenario: &Scenario,
         mut settings: Settings,
     ) -> Option<(Self, SchedulingMethod)> {
-        let ([source], queue) = (&config.scenario.workload[..], &config.scenario.policies.queue)
-        else {
+        let ([source], queue) = (&scenario.workload[..], &scenario.policies.queue) else {
             return None;
         };
 
         settings.adopt_policy(queue);
-        // The `additions` are the scenario keys added after the first release.
-        settings.context_switch = config.additions.context_switch;
-        settings.cpus = config.scenario.nodes.first()?.cpu as u32;
+        settings.context_switch = scenario.context_switch;
+        settings.cpus = scenario.nodes.first()?.cpu as u32;
         if !Settings::CPU_COUNTS.contains(&settings.cpus) {
             return None;
         }
-        let memory = config.additions.multiprogramming;
+        let memory = scenario.multiprogramming;
         settings.memory_limit = memory.map(|memory| memory.limit);
         settings.admission = memory.map_or(settings.admission, |memory| memory.admission);
 
@@ -252,9 +248,7 @@ impl JobSet {
             _ => method.policy(&settings) == *queue,
         };
         let method = SchedulingMethod::ALL.into_iter().find(is_used)?;
-        let io = (0..source.tasks.len())
-            .map(|task| config.additions.io_bursts(0, task).to_vec())
-            .collect();
+        let io = source.tasks.iter().map(|task| task.io_bursts.clone()).collect();
         let mut set = Self { jobs: Vec::new(), io, settings };
         let priority = |task: &TaskSpec| {
             task.priority
@@ -268,7 +262,7 @@ impl JobSet {
             .collect();
 
         // Require an exact round trip, or the scenario's other settings would be lost.
-        (set.config(method) == *config).then_some((set, method))
+        (set.scenario(method) == *scenario).then_some((set, method))
     }
 
     /// Returns the job index for each task ID. The simulator numbers tasks in arrival order.
@@ -284,7 +278,7 @@ impl JobSet {
     /// # Errors
     /// Returns an error if a job is invalid in a scenario, with the path of the invalid value.
     pub fn solve(&self, method: SchedulingMethod) -> Result<Option<Solution>, Problem> {
-        let mut session = Session::from_config(self.config(method))?;
+        let mut session = Session::new(self.scenario(method))?;
         if !session.advance(Time::NEVER, STEPS_MAX) {
             return Ok(None);
         }

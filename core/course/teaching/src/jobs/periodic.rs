@@ -5,7 +5,7 @@ use super::STEPS_MAX;
 use switchyard_base::clock::{Duration, Time};
 use switchyard_base::policy::Value;
 use switchyard_policies::queue::QueuePolicy;
-use switchyard_scenario::{NodeSpec, Policies, RunConfig, Scenario, Source, TaskSpec, VERSION};
+use switchyard_scenario::{NodeSpec, Policies, Scenario, Source, TaskSpec, VERSION};
 use switchyard_session::session::Session;
 
 pub use switchyard_questions::periodic::{Bar, Plan, Policy, has_periods};
@@ -14,7 +14,7 @@ pub use switchyard_questions::periodic::{Bar, Plan, Policy, has_periods};
 const CLASS: &str = "periodic tasks";
 
 /// Returns the configuration that runs the jobs of `plan` up to its horizon.
-pub fn config(plan: &Plan) -> RunConfig {
+pub fn scenario(plan: &Plan) -> Scenario {
     let mut tasks = Vec::new();
     for job in plan.jobs() {
         let task = &plan.tasks[job.task];
@@ -42,8 +42,8 @@ pub fn config(plan: &Plan) -> RunConfig {
 }
 
 /// Returns whether `run` looks like a result of [`config`].
-pub fn is_periodic_run(run: &RunConfig) -> bool {
-    run.scenario.workload.first().is_some_and(|source| source.class == CLASS)
+pub fn is_periodic_run(run: &Scenario) -> bool {
+    run.workload.first().is_some_and(|source| source.class == CLASS)
 }
 
 /// Returns when each job of `plan` runs, in the order of time.
@@ -55,7 +55,7 @@ pub fn simulate(plan: &Plan) -> Result<Vec<Bar>, String> {
     if plan.jobs().is_empty() {
         return Ok(Vec::new());
     }
-    let mut session = Session::from_config(config(plan)).map_err(|problem| problem.to_string())?;
+    let mut session = Session::new(scenario(plan)).map_err(|problem| problem.to_string())?;
     if !session.advance(Time(plan.horizon), STEPS_MAX) {
         return Err(format!("the schedule takes more than {STEPS_MAX} steps"));
     }

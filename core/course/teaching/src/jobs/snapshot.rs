@@ -43,7 +43,7 @@ pub enum JobState {
 impl QueueSnapshot {
     /// Simulates `set` up to the time `at`. Returns `None` if the jobs cannot run.
     pub fn new(set: &JobSet, method: SchedulingMethod, at: Time) -> Option<Self> {
-        let mut session = Session::from_config(set.config(method)).ok()?;
+        let mut session = Session::new(set.scenario(method)).ok()?;
         session.seek(Time(at.0.saturating_sub(1)));
         let earlier = session.view();
         let ran_earlier = &earlier.workers.first()?.running;

@@ -28,7 +28,7 @@ fn job_set(rows: &[Row], settings: &str) -> JobSet {
 fn schedule(text: &str, settings: &str, method: SchedulingMethod) -> Schedule {
     let set = job_set(&table::split_pasted_rows(text), settings);
     assert_eq!(
-        JobSet::from_config(&set.config(method), set.settings.clone()),
+        JobSet::from_scenario(&set.scenario(method), set.settings.clone()),
         Some((set.clone(), method)),
         "a link carries it"
     );
@@ -201,7 +201,7 @@ fn equal_priorities_take_turns_only_if_the_rule_is_set() {
 
     let set = job_set(&table::split_pasted_rows(jobs), "3;turns");
     let settings = job_set(&[], "").settings;
-    assert_eq!(JobSet::from_config(&set.config(method), settings), Some((set, method)));
+    assert_eq!(JobSet::from_scenario(&set.scenario(method), settings), Some((set, method)));
 }
 
 #[test]

@@ -5,7 +5,7 @@ use switchyard_base::ids::ReplicaId;
 use switchyard_base::rng::Rng;
 use switchyard_consensus::{Index, Term};
 use switchyard_questions::logs::{Analysis, Fate, Log, loss_scenario, sandbox_level};
-use switchyard_scenario::{Input, RunConfig, Step};
+use switchyard_scenario::{Input, Scenario, Step};
 use switchyard_session::exercise::Assignment;
 use switchyard_session::session::Session;
 use switchyard_teaching::homework::{Homework, HomeworkOptions, HomeworkSubject};
@@ -30,13 +30,13 @@ fn random_logs(seed: u64) -> Vec<Log> {
 }
 
 /// Runs `scenario` to its end, and returns the logs.
-fn final_logs(scenario: &Value, nodes: usize) -> Vec<Log> {
-    let config = RunConfig::parse(&scenario.to_string()).unwrap();
-    assert_eq!(config.notes(), [], "{scenario}");
-    let end = config.scenario.until.unwrap();
-    let mut session = Session::from_config(config).unwrap();
+fn final_logs(document: &Value, nodes: usize) -> Vec<Log> {
+    let scenario = Scenario::parse(&document.to_string()).unwrap();
+    assert_eq!(scenario.notes(), [], "{document}");
+    let end = scenario.until.unwrap();
+    let mut session = Session::new(scenario).unwrap();
     session.seek(end);
-    assert!(session.world().violation().is_none(), "{scenario}");
+    assert!(session.world().violation().is_none(), "{document}");
 
     let mut logs = Vec::new();
     for node in 0..nodes {
@@ -109,7 +109,7 @@ fn a_scenario_notes_logs_whose_leader_cannot_have_been_elected() {
         let text = format!(
             "{{version: 1, until: 1s, nodes: [], control: {{raft: {{nodes: {nodes}}}}}, logs: {logs}}}"
         );
-        RunConfig::parse(&text).unwrap().notes()
+        Scenario::parse(&text).unwrap().notes()
     };
     assert!(notes(3)[0].reason.contains("term 4 can have had at most 1 of 3 votes"));
     // Two more nodes with empty logs vote for anybody.

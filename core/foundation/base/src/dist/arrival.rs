@@ -151,16 +151,8 @@ impl ArrivalSampler {
             Arrivals::Diurnal { rate, swing, period } => {
                 Process::Diurnal { gaps: gaps_with_rate(rate * (1.0 + swing)), swing, period }
             }
+            Arrivals::Table(ref table) => Process::Table(TableSampler::new(table)),
         }))
-    }
-
-    /// Creates a sampler for a `table` of rates.
-    ///
-    /// # Errors
-    /// Returns an error if [`RateTable::check`] fails.
-    pub fn from_table(table: &RateTable) -> Result<Self, String> {
-        table.check().map_err(|(_, message)| message)?;
-        Ok(Self(Process::Table(TableSampler::new(table))))
     }
 
     /// Returns the arrival after the one at `now`, or the first arrival of a source that starts at
@@ -288,6 +280,7 @@ impl Arrivals {
     /// parameter and what was expected.
     pub fn check(&self) -> Result<(), Fault> {
         match *self {
+            Self::Table(ref table) => table.check(),
             Self::Poisson { rate } => check_rate(rate),
             Self::Deterministic { every } => check_positive("every", every),
             Self::Uniform { low, high } => {
@@ -357,12 +350,28 @@ impl Arrivals {
             Self::Diurnal { rate, swing, period } => {
                 Self::Diurnal { rate: rate * factor, swing, period }
             }
+            Self::Table(ref table) => {
+                let mut table = table.clone();
+                table.scale(factor);
+                Self::Table(table)
+            }
         }
     }
 
-    /// Returns the long-run arrival rate, in tasks per second.
-    pub fn mean_rate(&self) -> f64 {
+    /// Returns the table of rates, if the process has one.
+    pub fn table(&self) -> Option<&RateTable> {
+        if let Self::Table(table) = self { Some(table) } else { None }
+    }
+
+    /// Returns the mean arrivals per second of a source that is active from `start` to `end`. Only
+    /// the rate of a table depends on these times. Without an end, it is the table's peak.
+    pub fn mean_rate(&self, start: Time, end: Option<Time>) -> f64 {
         match *self {
+            Self::Table(ref table) => {
+                let rate = end.map_or_else(|| table.peak_rate(), |end| table.mean_rate(start, end));
+                // Callers divide by the rate, and a table may be 0 throughout the period.
+                if rate > 0.0 { rate.min(RATE_MAX) } else { f64::EPSILON }
+            }
             Self::Poisson { rate } | Self::Diurnal { rate, .. } => rate,
             Self::Deterministic { every } => 1.0 / every.as_secs_f64(),
             Self::Uniform { low, high } => 2.0 / (low.as_secs_f64() + high.as_secs_f64()),
@@ -422,7 +431,7 @@ mod tests {
     fn every_kind_keeps_its_rate_in_the_long_run() {
         for kind in example_processes() {
             let observed = arrivals(&kind, 20_000).len() as f64 / 20_000.0;
-            assert!((kind.mean_rate() - 5.0).abs() < 1e-9, "{kind:?}");
+            assert!((kind.mean_rate(Time::ZERO, None) - 5.0).abs() < 1e-9, "{kind:?}");
             assert!((observed / 5.0 - 1.0).abs() < 0.05, "{kind:?}: {observed} a second");
         }
     }
@@ -431,7 +440,7 @@ mod tests {
     fn scaling_changes_the_rate_but_not_bursts_or_periods() {
         for kind in example_processes() {
             let twice = kind.with_rate_scaled(2.0);
-            assert!((twice.mean_rate() - 10.0).abs() < 1e-9, "{twice:?}");
+            assert!((twice.mean_rate(Time::ZERO, None) - 10.0).abs() < 1e-9, "{twice:?}");
             assert_eq!(twice.with_rate_scaled(0.5), kind);
         }
         let [poisson, ..] = example_processes();
@@ -466,7 +475,7 @@ mod tests {
                 now = sampler.next(now, &mut rng);
             }
 
-            let ratio = 50_000.0 / now.as_secs_f64() / (kind.mean_rate() * factor);
+            let ratio = 50_000.0 / now.as_secs_f64() / (kind.mean_rate(Time::ZERO, None) * factor);
             assert!((ratio - 1.0).abs() < tolerance, "{kind:?} times {factor}: {ratio}");
         }
     }

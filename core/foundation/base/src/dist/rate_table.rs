@@ -3,6 +3,7 @@
 //! The sampler inverts the integral of the rate: the next arrival is where the area under the rate
 //! has grown by an exponential draw. Unlike thinning, this takes one draw however low the rate is.
 
+use super::Fault;
 use super::arrival::{RATE_MAX, time_or_never};
 use super::ziggurat::Ziggurat;
 use crate::clock::{MICROS_PER_SECOND, Time};
@@ -17,13 +18,13 @@ const ROWS_MAX: usize = 100_000;
 
 /// Poisson process whose rate changes over time.
 #[derive(Clone, Debug, PartialEq, Serialize, Deserialize)]
-#[cfg_attr(feature = "schema", derive(schemars::JsonSchema))]
-#[serde(deny_unknown_fields)]
-#[non_exhaustive]
+#[serde(transparent)]
+// The schema describes the table together with its key.
+#[cfg_attr(feature = "schema", derive(schemars::JsonSchema), schemars(!transparent, deny_unknown_fields))]
 pub struct RateTable {
     /// Arrival rates in order of time. Nothing arrives before the first row, and the last rate
     /// holds until the source ends.
-    #[serde(rename = "table")]
+    #[cfg_attr(feature = "schema", schemars(rename = "table"))]
     pub rows: Vec<RateRow>,
 }
 
@@ -66,8 +67,8 @@ impl RateTable {
     /// Validates the table.
     ///
     /// # Errors
-    /// Returns the path of the first invalid value, such as `table.2.at`, and what was expected.
-    pub fn check(&self) -> Result<(), (String, String)> {
+    /// Returns the path of the first invalid value, such as `2.at`, and what was expected.
+    pub fn check(&self) -> Result<(), Fault> {
         for (index, &RateRow { at, rate, ramp }) in self.rows.iter().enumerate() {
             let (key, message) = match self.rows[..index].last() {
                 _ if !(0.0..=RATE_MAX).contains(&rate) => (
@@ -94,7 +95,7 @@ impl RateTable {
                 ),
                 _ => continue,
             };
-            return Err((format!("table.{index}.{key}"), message));
+            return Err((format!("{index}.{key}"), message));
         }
 
         if self.rows.len() > ROWS_MAX || self.peak_rate() == 0.0 {
@@ -102,7 +103,7 @@ impl RateTable {
                 "expected 1 to {ROWS_MAX} rows, at least one with a rate above 0",
                 "应有 1 到 {ROWS_MAX} 行，且至少有一行的速率大于 0"
             );
-            return Err(("table".to_owned(), message));
+            return Err((String::new(), message));
         }
         Ok(())
     }
@@ -120,15 +121,6 @@ impl RateTable {
         };
         let tasks: f64 = self.segments().map(area).sum();
         tasks * MICROS_PER_SECOND as f64 / end.0.saturating_sub(start.0).max(1) as f64
-    }
-
-    /// Returns the valid Poisson process that is closest to this table from `start` to `end`.
-    #[doc(hidden)]
-    pub fn closest_poisson(&self, start: Time, end: Option<Time>) -> super::Arrivals {
-        let rate = end.map_or_else(|| self.peak_rate(), |end| self.mean_rate(start, end));
-        super::Arrivals::Poisson {
-            rate: if rate > 0.0 { rate.min(RATE_MAX) } else { f64::EPSILON },
-        }
     }
 
     /// Multiplies every rate by `factor`.

@@ -1,19 +1,20 @@
-//! Normal and empirical service times. They are separate because adding variants to
-//! [`super::Distribution`] would break the public API.
+//! Service times: the distributions of any duration, and the normal and measured ones.
 //!
 //! Between two percentiles the logarithm of the time is linear in the normal score, so two of them
 //! give a log-normal distribution. Straight lines between the times themselves would put the mean
 //! far too high.
 
+mod read;
+
 use super::{
-    Fault, Sampler, Shape, Skewed, check_not_too_long, check_positive, param_error,
+    Distribution, Fault, Sampler, Shape, Skewed, check_not_too_long, check_positive, param_error,
     round_to_duration, sample_standard_normal,
 };
 use crate::clock::Duration;
 use crate::hint::truncate_for_message;
 use crate::order::Sort as _;
 use crate::rng::Rng;
-use serde::{Deserialize, Serialize};
+use serde::{Deserialize, Serialize, Serializer};
 use std::collections::BTreeMap;
 use std::sync::Arc;
 use switchyard_text::localise;
@@ -24,10 +25,14 @@ const SAMPLES_MAX: usize = 1_000_000;
 /// draws exceed it.
 const Z_SCORE_MAX: f64 = 6.0;
 
-/// Further distributions of a source's service time.
+/// Distribution of a source's service time.
 #[derive(Clone, Debug, PartialEq, Serialize, Deserialize)]
-#[cfg_attr(feature = "schema", derive(schemars::JsonSchema))]
-#[serde(rename_all = "snake_case", deny_unknown_fields)]
+#[cfg_attr(feature = "schema", derive(schemars::JsonSchema), schemars(rename = "ServiceTime"))]
+#[cfg_attr(
+    feature = "schema",
+    schemars(description = "Further distributions of a source's service time.")
+)]
+#[serde(rename_all = "snake_case", deny_unknown_fields, remote = "Self")]
 #[non_exhaustive]
 pub enum ServiceTime {
     /// Normal distribution; a draw below 0 is repeated.
@@ -42,6 +47,24 @@ pub enum ServiceTime {
     /// Measured percentiles, at least 2, such as `{p50: 20ms, p99.9: 1s}`. The distribution is
     /// log-normal between them and beyond them; `min` and `max` cut it off.
     Percentiles(BTreeMap<String, Duration>),
+    /// A distribution that any duration of a scenario may have.
+    #[serde(skip)]
+    Common(Distribution),
+}
+
+impl From<Distribution> for ServiceTime {
+    fn from(distribution: Distribution) -> Self {
+        Self::Common(distribution)
+    }
+}
+
+impl Serialize for ServiceTime {
+    fn serialize<S: Serializer>(&self, serializer: S) -> Result<S::Ok, S::Error> {
+        match self {
+            Self::Common(distribution) => distribution.serialize(serializer),
+            _ => Self::serialize(self, serializer),
+        }
+    }
 }
 
 /// A service time distribution prepared for sampling. Times are in microseconds.
@@ -61,17 +84,13 @@ pub(super) struct Quantiles {
 }
 
 impl ServiceTime {
-    /// The keys of the variants.
-    #[doc(hidden)]
-    pub const KINDS: &'static [&'static str] = &["normal", "samples", "percentiles"];
-
     /// Returns the key of this variant in a scenario file.
-    #[doc(hidden)]
     pub fn kind(&self) -> &'static str {
         match self {
             Self::Normal { .. } => "normal",
             Self::Samples(_) => "samples",
             Self::Percentiles(_) => "percentiles",
+            Self::Common(distribution) => distribution.kind(),
         }
     }
 
@@ -81,14 +100,15 @@ impl ServiceTime {
     /// Returns an error if a parameter is invalid. The `Fault` holds the name of the first such
     /// parameter and what was expected.
     pub fn sampler(&self) -> Result<Sampler, Fault> {
-        // The sampler groups every `ServiceTime` with the skewed distributions, even a symmetric
-        // one.
+        if let Self::Common(distribution) = self {
+            distribution.check()?;
+            return Sampler::new(distribution).map_err(|message| (String::new(), message));
+        }
         Ok(Sampler(Shape::Skewed(Skewed::Prepared(Arc::new(self.prepare()?)))))
     }
 
     /// Returns how many times longer than the highest percentile 1 draw in a million is, if these
     /// are percentiles without `max`.
-    #[doc(hidden)]
     pub fn unbounded_tail_ratio(&self) -> Option<f64> {
         const ONE_IN_A_MILLION_SCORE: f64 = 4.753;
         if !matches!(self, Self::Percentiles(times) if !times.contains_key("max")) {
@@ -102,7 +122,18 @@ impl ServiceTime {
 
     /// Returns the mean of the draws, or 0 if the parameters are invalid.
     pub fn mean(&self) -> Duration {
+        if let Self::Common(distribution) = self {
+            return distribution.mean();
+        }
         self.prepare().map_or(Duration::ZERO, |prepared| round_to_duration(prepared.mean()))
+    }
+
+    /// Returns the mean in microseconds, or `None` if the tail is too heavy for a finite mean.
+    pub fn mean_micros(&self) -> Option<f64> {
+        match self {
+            Self::Common(distribution) => distribution.mean_micros(),
+            _ => Some(self.mean().0 as f64),
+        }
     }
 
     fn prepare(&self) -> Result<PreparedServiceTime, Fault> {
@@ -126,6 +157,7 @@ impl ServiceTime {
                 PreparedServiceTime::Samples(times.clone())
             }
             Self::Percentiles(times) => PreparedServiceTime::Percentiles(Quantiles::new(times)?),
+            Self::Common(_) => unreachable!("a common distribution has a sampler of its own"),
         })
     }
 }
@@ -175,7 +207,7 @@ impl Quantiles {
                 (_, Some(percent @ 0.000_1..=99.999_9)) => inverse_cdf(percent / 100.0),
                 _ => {
                     return Err((
-                        "",
+                        String::new(),
                         localise!(
                             "{:?} is not a percentile: expected one such as p50 or p99.9, min or max",
                             "“{}”不是分位数：应写成 p50、p99.9 这样的形式，或 min、max",
@@ -197,7 +229,7 @@ impl Quantiles {
             })
         {
             return Err((
-                "",
+                String::new(),
                 localise!(
                     "expected 2 percentiles or more, and none below an earlier one",
                     "至少需要 2 个分位数，且后面的不能小于前面的"

@@ -1,5 +1,6 @@
 //! Arrival processes and distributions as they appear in a scenario file.
 
+use super::RateTable;
 use crate::clock::Duration;
 use crate::quantity;
 use serde::{Deserialize, Serialize};
@@ -51,6 +52,9 @@ pub enum Arrivals {
         /// Period of the cycle, such as a day.
         period: Duration,
     },
+    /// Poisson process whose rate follows a table.
+    #[cfg_attr(feature = "schema", schemars(skip))]
+    Table(RateTable),
 }
 
 /// Key distribution over `key-0`, `key-1` and so on. Sources with the same `count` share their
@@ -127,7 +131,6 @@ fn allow_plain_duration(schema: &mut schemars::Schema) {
 
 impl Arrivals {
     /// Returns the key of this variant in a scenario file.
-    #[doc(hidden)]
     pub fn kind(&self) -> &'static str {
         match self {
             Self::Poisson { .. } => "poisson",
@@ -135,13 +138,13 @@ impl Arrivals {
             Self::Uniform { .. } => "uniform",
             Self::Bursty { .. } => "bursty",
             Self::Diurnal { .. } => "diurnal",
+            Self::Table(_) => "table",
         }
     }
 }
 
 impl Distribution {
     /// Returns the key of this variant in a scenario file.
-    #[doc(hidden)]
     pub fn kind(&self) -> &'static str {
         match self {
             Self::Fixed(_) => "fixed",

@@ -201,7 +201,7 @@ impl<'de> Deserializer<'de> for NodeDeserializer<'_, '_> {
         visitor: V,
     ) -> Result<V::Value, ReadError> {
         // Wherever a distribution is expected, `20s` is short for `{fixed: 20s}`.
-        let mut choice = if name == "Distribution" && self.is_quantity() {
+        let mut choice = if ["Distribution", "ServiceTime"].contains(&name) && self.is_quantity() {
             Choice { key: "fixed", mark: self.0.mark, node: Some(self.0) }
         } else {
             self.choice()?

@@ -20,20 +20,13 @@ struct Details {
     /// Path segments, innermost first.
     path: Vec<String>,
     message: Message,
-    /// The noun, the name and the valid names, if the error is about an unknown field or kind.
-    unknown: Option<(Phrase, String, &'static [&'static str])>,
 }
 
 impl ReadError {
     /// Creates an error without a source position.
     #[cold]
     pub fn unlocated(message: impl Into<Message>) -> Self {
-        Self(Box::new(Details {
-            position: None,
-            path: Vec::new(),
-            message: message.into(),
-            unknown: None,
-        }))
+        Self(Box::new(Details { position: None, path: Vec::new(), message: message.into() }))
     }
 
     /// Creates an error at `position`.
@@ -49,17 +42,7 @@ impl ReadError {
 
     #[cold]
     pub(super) fn unknown_name(noun: Phrase, name: &str, valid: &'static [&'static str]) -> Self {
-        let mut error = Self::unlocated(unknown_message(noun, name, valid));
-        error.0.unknown = Some((noun, name.to_owned(), valid));
-        error
-    }
-
-    /// Adds `extra_fields` to the valid names listed for an unknown field or kind.
-    pub fn with_extra_valid_fields(mut self, extra_fields: &[&str]) -> Self {
-        if let Some((noun, field, valid_fields)) = &self.0.unknown {
-            self.0.message = unknown_message(*noun, field, &[valid_fields, extra_fields].concat());
-        }
-        self
+        Self::unlocated(unknown_message(noun, name, valid))
     }
 
     /// Sets the error's position, unless it already has one.

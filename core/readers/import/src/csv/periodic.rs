@@ -15,8 +15,7 @@ use switchyard_base::clock::{Duration, LONGEST_MICROS, Time};
 use switchyard_base::hint::truncate_for_message;
 use switchyard_base::order::CollectOrdered as _;
 use switchyard_scenario::{
-    AddedScenarioKeys, Arrivals, Distribution, NodeSpec, ScenarioError, Source, TaskSpec,
-    WORKLOAD_SOURCES_MAX,
+    Arrivals, Distribution, NodeSpec, ScenarioError, Source, TaskSpec, WORKLOAD_SOURCES_MAX,
 };
 use switchyard_text::{Message, message};
 
@@ -87,12 +86,8 @@ pub(super) fn overload_note(tasks: &[TaskSpec], nodes: &[NodeSpec]) -> Option<Me
 /// Builds one source with the first job of every task, and one source per periodic task for its
 /// later jobs. The first jobs are separate because deterministic arrivals begin only after one
 /// interval. If a periodic task has I/O bursts or predecessors, the first source lists all jobs up
-/// to `until`, and `additions` gets their bursts.
-pub(super) fn sources(
-    mut tasks: Vec<TaskSpec>,
-    until: Time,
-    additions: &mut AddedScenarioKeys,
-) -> Result<Vec<Source>, ScenarioError> {
+/// to `until`.
+pub(super) fn sources(mut tasks: Vec<TaskSpec>, until: Time) -> Result<Vec<Source>, ScenarioError> {
     let limit = WORKLOAD_SOURCES_MAX - 1;
     if tasks.iter().filter(|task| task.period.is_some()).count() > limit {
         return Err(ScenarioError::without_position(message!(
@@ -101,9 +96,8 @@ pub(super) fn sources(
         )));
     }
 
-    let needs_list = tasks.iter().enumerate().any(|(index, task)| {
-        task.period.is_some()
-            && (!task.after.is_empty() || !additions.io_bursts(0, index).is_empty())
+    let needs_list = tasks.iter().any(|task| {
+        task.period.is_some() && (!task.after.is_empty() || !task.io_bursts.is_empty())
     });
     let can_have_class_per_task = tasks.len() < CLASSES_MAX;
     let mut sources = vec![Source::default()];
@@ -120,7 +114,7 @@ pub(super) fn sources(
         }
     }
     if needs_list {
-        let jobs = list_later_jobs(&tasks, until, additions)?;
+        let jobs = list_later_jobs(&tasks, until)?;
         tasks.extend(jobs);
     }
 
@@ -131,18 +125,14 @@ pub(super) fn sources(
 
 /// Returns the jobs that follow the first of each task, with names such as `A #2`. A job waits for
 /// the job with the same number of each periodic predecessor.
-fn list_later_jobs(
-    tasks: &[TaskSpec],
-    until: Time,
-    additions: &mut AddedScenarioKeys,
-) -> Result<Vec<TaskSpec>, ScenarioError> {
+fn list_later_jobs(tasks: &[TaskSpec], until: Time) -> Result<Vec<TaskSpec>, ScenarioError> {
     let periods: BTreeMap<&str, Duration> = tasks
         .iter()
         .filter_map(|task| Some((task.name.as_deref()?, task.period?)))
         .collect_ordered();
 
     let mut jobs = Vec::new();
-    for (index, task) in tasks.iter().enumerate() {
+    for task in tasks {
         let Some(period) = task.period else { continue };
         let has_other_period =
             |name: &&String| periods.get(name.as_str()).is_some_and(|other| *other != period);
@@ -164,7 +154,6 @@ fn list_later_jobs(
                 "周期任务释放的作业超过 {LISTED_JOBS_MAX} 个：请减小相位"
             )));
         }
-        let bursts = additions.io_bursts(0, index).to_vec();
         for round in 1..=count {
             let job_name = |name: &String| {
                 if periods.contains_key(name.as_str()) {
@@ -173,7 +162,6 @@ fn list_later_jobs(
                     name.clone()
                 }
             };
-            additions.set_io_bursts(0, tasks.len() + jobs.len(), bursts.clone());
             jobs.push(TaskSpec {
                 name: task.name.as_ref().map(job_name),
                 arrival: Time((task.arrival.0 + round * period.0).min(LONGEST_MICROS)),
@@ -192,7 +180,7 @@ fn later_jobs(task: &TaskSpec, class: String, every: Duration) -> Source {
     Source {
         class,
         arrivals: Some(Arrivals::Deterministic { every }),
-        service: Some(Distribution::Fixed(work)),
+        service: Some(Distribution::Fixed(work).into()),
         start: arrival,
         priority,
         cpu,

@@ -2,21 +2,20 @@
 
 use switchyard_base::clock::Time;
 use switchyard_import::table::{ColumnMap, read_with_columns};
-use switchyard_import::{open, open_config};
+use switchyard_import::{open, open_with_loader};
 use switchyard_scenario::Bursts;
 use switchyard_world::world::World;
 
 /// Returns the bursts of the first job in the table `text`, with I/O in parentheses.
 fn first_job_bursts(text: &str) -> String {
     let mapped = read_with_columns(text, &ColumnMap::default()).unwrap();
-    // The `additions` hold the tasks' I/O bursts, under workload source 0.
-    Bursts { work: mapped.table.tasks[0].work, io: mapped.additions.io_bursts(0, 0).to_vec() }
+    Bursts { work: mapped.tasks[0].work, io: mapped.tasks[0].io_bursts.clone() }
         .to_text(|time| time.to_string())
 }
 
 /// Returns the importer's remarks on what it guessed or left out.
 fn notes(text: &str) -> String {
-    read_with_columns(text, &ColumnMap::default()).unwrap().table.notes.join("\n")
+    read_with_columns(text, &ColumnMap::default()).unwrap().notes.join("\n")
 }
 
 #[test]
@@ -113,8 +112,9 @@ fn a_coincidental_sum_is_read_as_a_burst() {
 
 /// Runs a table of periodic tasks, and returns the mean and the longest turnaround.
 fn turnarounds(table: &str) -> (f64, f64) {
-    let config = open_config(None, "tasks.csv", table.as_bytes(), &|_| None).unwrap().config;
-    let mut world = World::from_config(&config).unwrap();
+    let scenario =
+        open_with_loader(None, "tasks.csv", table.as_bytes(), &|_| None).unwrap().scenario;
+    let mut world = World::new(&scenario).unwrap();
     world.run(Time::NEVER, &mut ());
     let turnaround = world.view().metrics.all.turnaround;
     (turnaround.mean, turnaround.max)

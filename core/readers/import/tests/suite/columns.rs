@@ -17,7 +17,7 @@ fn column_map(pairs: &str) -> ColumnMap {
 
 /// Returns each task as `name arrival length`, or else the error message.
 fn tasks(text: &str, map: &ColumnMap) -> String {
-    let tasks = match read_with_columns(text, map).map(|mapped| mapped.table) {
+    let tasks = match read_with_columns(text, map) {
         Ok(table) => table.tasks,
         Err(table_error) => return table_error.error.to_string(),
     };
@@ -81,7 +81,7 @@ fn a_refused_table_is_read_once_its_length_is_chosen() {
     assert_eq!(tasks(ORDERS, chooser.column_map()), "? 0s 2ms, ? 1ms 4.5ms");
     let opened =
         open_table_with_columns("orders.txt", ORDERS.as_bytes(), chooser.column_map()).unwrap();
-    assert_eq!(opened.config.scenario.workload[0].tasks.len(), 2);
+    assert_eq!(opened.scenario.workload[0].tasks.len(), 2);
 }
 
 #[test]

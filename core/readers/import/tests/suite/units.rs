@@ -11,7 +11,7 @@ fn arrivals_and_lengths(table: &Table) -> Vec<String> {
 fn read_with_work_heading(text: &str, heading: &str) -> Table {
     let mut map = ColumnMap::default();
     map.set("work", heading).unwrap();
-    read_with_columns(text, &map).unwrap().table
+    read_with_columns(text, &map).unwrap()
 }
 
 #[test]

@@ -4,14 +4,14 @@ use super::{Setting, SettingKind, Variant};
 use crate::bottleneck::BUSY;
 use crate::suspect::edit_autoscale;
 use crate::template::{Template, fill};
-use switchyard_scenario::RunConfig;
+use switchyard_scenario::Scenario;
 use switchyard_world::system::{SystemHistory, TierWindow};
 
 /// The factors that are tried on a size: modest ones, and one that leaves no doubt.
 const FACTORS: [u16; 3] = [2, 4, 16];
 
 /// Returns the sizes that the run reaches.
-pub fn settings(config: &RunConfig, history: &SystemHistory) -> Vec<Setting> {
+pub fn settings(scenario: &Scenario, history: &SystemHistory) -> Vec<Setting> {
     let mut settings = Vec::new();
     for (tier, spec) in history.topology.tiers.iter().enumerate() {
         let mut add = |kind, template: Template, scale: &dyn Fn(u16) -> Edit| {
@@ -34,8 +34,7 @@ pub fn settings(config: &RunConfig, history: &SystemHistory) -> Vec<Setting> {
             add(SettingKind::Pool, template, &|factor| scale_pools(history, tier, factor));
         }
 
-        let has_threads =
-            spec.endpoints.iter().any(|it| config.additions.source(*it).threads.is_some());
+        let has_threads = spec.endpoints.iter().any(|it| scenario.workload[*it].threads.is_some());
         if has_threads && is_ever(&|tier| tier.total.queued > 0 && tier.total.cpu() < BUSY) {
             let template = &["with {1} as many threads in {0}", "把 {0} 的线程数增至 {2} 倍后"];
             add(SettingKind::Threads, template, &|factor| scale_threads(&spec.endpoints, factor));
@@ -49,9 +48,8 @@ pub fn settings(config: &RunConfig, history: &SystemHistory) -> Vec<Setting> {
             add(SettingKind::Cores, template, &|factor| scale_cores(history, tier, factor));
             continue;
         };
-        let name = &config.scenario.services[service].name;
-        let mut scalers =
-            config.scenario.autoscale.iter().flat_map(|it| it.services.iter().enumerate());
+        let name = &scenario.services[service].name;
+        let mut scalers = scenario.autoscale.iter().flat_map(|it| it.services.iter().enumerate());
         if let Some((index, scaler)) = scalers.find(|(_, scaler)| scaler.service == *name)
             && is_ever(&|tier| tier.replica_count >= u32::from(scaler.max))
         {
@@ -71,7 +69,7 @@ pub fn settings(config: &RunConfig, history: &SystemHistory) -> Vec<Setting> {
     settings
 }
 
-type Edit = Box<dyn Fn(&mut RunConfig)>;
+type Edit = Box<dyn Fn(&mut Scenario)>;
 
 fn has_waited_for_connections(history: &SystemHistory, tier: usize) -> bool {
     history.topology.edges_to(tier).any(|(edge, _)| {
@@ -84,25 +82,24 @@ fn scale_pools(history: &SystemHistory, tier: usize, factor: u16) -> Edit {
     let endpoints = history.topology.tiers[tier].endpoints.clone();
     let classes: Vec<String> =
         endpoints.iter().map(|index| history.topology.endpoints[*index].class.clone()).collect();
-    Box::new(move |config| {
-        for source in 0..config.scenario.workload.len() {
-            config.edit_source(source, |_, added| {
-                if endpoints.contains(&source) {
-                    scale(&mut added.pool, factor);
-                }
-                for call in added.calls.iter_mut().filter(|call| classes.contains(&call.class)) {
-                    scale(&mut call.connections, factor);
-                }
-            });
+    Box::new(move |scenario| {
+        for (index, source) in scenario.workload.iter_mut().enumerate() {
+            if endpoints.contains(&index) {
+                scale(&mut source.pool, factor);
+            }
+            let calls = source.calls.as_deref_mut().unwrap_or_default();
+            for call in calls.iter_mut().filter(|call| classes.contains(&call.class)) {
+                scale(&mut call.connections, factor);
+            }
         }
     })
 }
 
 fn scale_threads(endpoints: &[usize], factor: u16) -> Edit {
     let endpoints = endpoints.to_vec();
-    Box::new(move |config| {
+    Box::new(move |scenario| {
         for &source in &endpoints {
-            config.edit_source(source, |_, added| scale(&mut added.threads, factor));
+            scale(&mut scenario.workload[source].threads, factor);
         }
     })
 }
@@ -111,9 +108,9 @@ fn scale_threads(endpoints: &[usize], factor: u16) -> Edit {
 fn scale_cores(history: &SystemHistory, tier: usize, factor: u16) -> Edit {
     let replicas = &history.initial.tiers[tier].replicas;
     let nodes: Vec<usize> = replicas.iter().map(|replica| replica.node.index()).collect();
-    Box::new(move |config| {
+    Box::new(move |scenario| {
         let mut first = 0;
-        for group in &mut config.scenario.nodes {
+        for group in &mut scenario.nodes {
             let range = first..first + usize::from(group.count);
             if nodes.iter().any(|node| range.contains(node)) {
                 group.cpu *= f64::from(factor);
@@ -124,8 +121,8 @@ fn scale_cores(history: &SystemHistory, tier: usize, factor: u16) -> Edit {
 }
 
 fn scale_maximum(index: usize, factor: u16) -> Edit {
-    Box::new(move |config| {
-        edit_autoscale(config, &|autoscale| {
+    Box::new(move |scenario| {
+        edit_autoscale(scenario, &|autoscale| {
             let scaler = &mut autoscale.services[index];
             scaler.max = scaler.max.saturating_mul(factor);
         })
@@ -133,13 +130,13 @@ fn scale_maximum(index: usize, factor: u16) -> Edit {
 }
 
 fn scale_replicas(service: usize, factor: u16) -> Edit {
-    Box::new(move |config| {
-        let spec = &mut config.scenario.services[service];
+    Box::new(move |scenario| {
+        let spec = &mut scenario.services[service];
         spec.replicas = spec.replicas.saturating_mul(factor);
         spec.placed_on = vec![spec.placed_on.clone(); factor.into()].concat();
         let name = spec.name.clone();
         let count = spec.replicas;
-        edit_autoscale(config, &|autoscale| {
+        edit_autoscale(scenario, &|autoscale| {
             for scaler in autoscale.services.iter_mut().filter(|it| it.service == name) {
                 scaler.min = scaler.min.max(count);
                 scaler.max = scaler.max.max(count);

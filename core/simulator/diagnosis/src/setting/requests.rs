@@ -10,7 +10,7 @@ use crate::template::{Template, fill, format_setting};
 use switchyard_base::clock::Duration;
 use switchyard_base::failure::Failure;
 use switchyard_base::policy::Policy;
-use switchyard_scenario::RunConfig;
+use switchyard_scenario::Scenario;
 use switchyard_scenario::model::{Model, SourceModel};
 use switchyard_text::Text;
 use switchyard_world::system::{SystemHistory, TierKind};
@@ -30,15 +30,15 @@ struct Group {
 
 /// A scenario with the measurements of its whole run.
 struct Survey<'a> {
-    config: &'a RunConfig,
+    scenario: &'a Scenario,
     model: Model<'a>,
     run: Period<'a>,
     settings: Vec<Setting>,
 }
 
-pub fn settings(config: &RunConfig, history: &SystemHistory) -> Vec<Setting> {
+pub fn settings(scenario: &Scenario, history: &SystemHistory) -> Vec<Setting> {
     let run = Period::of_run(history);
-    let mut survey = Survey { config, model: Model::new(config), run, settings: Vec::new() };
+    let mut survey = Survey { scenario, model: Model::new(scenario), run, settings: Vec::new() };
     survey.add_retries();
     survey.add_guards();
     survey.add_admission();
@@ -63,7 +63,7 @@ impl Survey<'_> {
             let origin = group.origin;
             let condition =
                 self.fill(&["without the retries to {0}", "不再重试发往 {1} 的请求时"], group, &[]);
-            let variant = Variant::new(condition, move |config| remove_retries(config, origin));
+            let variant = Variant::new(condition, move |scenario| remove_retries(scenario, origin));
             let mechanism = self.fill(
                 &["retries multiply the load on {0}", "重试使 {1} 的负载成倍增加"],
                 group,
@@ -77,9 +77,9 @@ impl Survey<'_> {
         if groups.len() > 1 {
             let variant = Variant::new(
                 fill(&["without any retries", "完全不重试时"], &[]),
-                move |config| {
+                move |scenario| {
                     for group in &groups {
-                        remove_retries(config, group.origin);
+                        remove_retries(scenario, group.origin);
                     }
                 },
             );
@@ -105,13 +105,11 @@ impl Survey<'_> {
                     "bulkhead" => (&["bulkhead", "舱壁"], Failure::ConcurrencyLimit),
                     _ => (&["concurrency limit", "并发限制"], Failure::ConcurrencyLimit),
                 };
-                self.add_limit(&group, name, failure, move |config| {
+                self.add_limit(&group, name, failure, move |scenario| {
                     if let Some(source) = origin {
-                        config.edit_source(source, |_, added| {
-                            added.guard.get_or_insert_default().0.remove(index)
-                        });
+                        scenario.workload[source].guard.get_or_insert_default().0.remove(index);
                     } else {
-                        config.scenario.policies.guard.0.remove(index);
+                        scenario.policies.guard.0.remove(index);
                     }
                 });
             }
@@ -129,13 +127,11 @@ impl Survey<'_> {
                     }
                     _ => (&["load shedding", "过载保护"], Failure::Shed),
                 };
-                self.add_limit(&group, name, failure, move |config| {
+                self.add_limit(&group, name, failure, move |scenario| {
                     if let Some(source) = origin {
-                        config.edit_source(source, |_, added| {
-                            added.admit.get_or_insert_default().0.remove(index)
-                        });
+                        scenario.workload[source].admit.get_or_insert_default().0.remove(index);
                     } else {
-                        config.scenario.policies.admit.0.remove(index);
+                        scenario.policies.admit.0.remove(index);
                     }
                 });
             }
@@ -149,14 +145,19 @@ impl Survey<'_> {
             }
             // The sources of a tier must agree.
             let sources = if group.origin.is_some() { group.sources.clone() } else { Vec::new() };
-            self.add_limit(&group, &["queue limit", "队列上限"], Failure::Shed, move |config| {
-                for &source in &sources {
-                    config.edit_source(source, |_, added| added.queue_limit = Some(NO_QUEUE_LIMIT));
-                }
-                if sources.is_empty() {
-                    config.scenario.policies.queue_limit = None;
-                }
-            });
+            self.add_limit(
+                &group,
+                &["queue limit", "队列上限"],
+                Failure::Shed,
+                move |scenario| {
+                    for &source in &sources {
+                        scenario.workload[source].queue_limit = Some(NO_QUEUE_LIMIT);
+                    }
+                    if sources.is_empty() {
+                        scenario.policies.queue_limit = None;
+                    }
+                },
+            );
         }
     }
 
@@ -166,7 +167,7 @@ impl Survey<'_> {
         group: &Group,
         name: Template,
         failure: Failure,
-        remove: impl Fn(&mut RunConfig) + 'static,
+        remove: impl Fn(&mut Scenario) + 'static,
     ) {
         let has_refused = self.has_failed(group, failure);
         let can_hold = matches!(failure, Failure::ConcurrencyLimit | Failure::RateLimited);
@@ -181,10 +182,10 @@ impl Survey<'_> {
         }
 
         let condition = self.fill(&["without the {2} of {0}", "去掉 {1} 的{3}后"], group, name);
-        let variant = Variant::new(condition, move |config| {
-            remove(config);
+        let variant = Variant::new(condition, move |scenario| {
+            remove(scenario);
             // The limit may be the only setting that gives the run its clients.
-            config.scenario.policies.client.get_or_insert_default();
+            scenario.policies.client.get_or_insert_default();
         });
         let mut setting = Setting::new(SettingKind::Guard, self.tiers(group), vec![variant]);
         if !is_budget {
@@ -232,8 +233,8 @@ impl Survey<'_> {
             let mut variants = Vec::new();
             for value in values {
                 let condition = self.fill(condition, &group, &[&format_setting(value)]);
-                variants.push(Variant::new(condition, move |config| {
-                    set_timeout(config, origin, value)
+                variants.push(Variant::new(condition, move |scenario| {
+                    set_timeout(scenario, origin, value)
                 }));
             }
 
@@ -250,7 +251,7 @@ impl Survey<'_> {
     }
 
     fn add_deadline(&mut self) {
-        let Some(deadline) = self.config.scenario.policies.client.and_then(|it| it.deadline) else {
+        let Some(deadline) = self.scenario.policies.client.and_then(|it| it.deadline) else {
             return;
         };
         let group =
@@ -258,9 +259,10 @@ impl Survey<'_> {
         if self.has_failed(&group, Failure::Deadline) {
             let value = Duration(deadline.0.saturating_mul(2));
             let condition = &["with a deadline of {0}", "把截止时间改为 {0} 后"];
-            let variant = Variant::new(fill(condition, &[&format_setting(value)]), move |config| {
-                config.scenario.policies.client.get_or_insert_default().deadline = Some(value);
-            });
+            let variant =
+                Variant::new(fill(condition, &[&format_setting(value)]), move |scenario| {
+                    scenario.policies.client.get_or_insert_default().deadline = Some(value);
+                });
             self.settings.push(Setting::new(
                 SettingKind::Timeout,
                 self.tiers(&group),
@@ -302,7 +304,7 @@ impl Survey<'_> {
             let endpoint = &topology.endpoints[source];
             let condition = fill(condition, &[&endpoint.class, &format_setting(value)]);
             let variant =
-                Variant::new(condition, move |config| set_timeout(config, Some(source), value));
+                Variant::new(condition, move |scenario| set_timeout(scenario, Some(source), value));
             self.settings.push(Setting::new(
                 SettingKind::Missing,
                 vec![endpoint.tier],
@@ -314,17 +316,15 @@ impl Survey<'_> {
     /// Adds the coalescing of misses for each read-through cache that lacks it.
     fn add_coalescing(&mut self) {
         for (source, endpoint) in self.run.topology.endpoints.iter().enumerate() {
-            let cache = self.config.additions.source(source).cache;
+            let cache = self.scenario.workload[source].cache;
             if endpoint.calls.is_empty() || cache.is_none_or(|cache| cache.coalesce) {
                 continue;
             }
             let condition = &["with coalesce for the misses of {0}", "给 {0} 开启 coalesce 后"];
-            let variant = Variant::new(fill(condition, &[&endpoint.class]), move |config| {
-                config.edit_source(source, |_, added| {
-                    if let Some(cache) = &mut added.cache {
-                        cache.coalesce = true;
-                    }
-                });
+            let variant = Variant::new(fill(condition, &[&endpoint.class]), move |scenario| {
+                if let Some(cache) = &mut scenario.workload[source].cache {
+                    cache.coalesce = true;
+                }
             });
             self.settings.push(Setting::new(
                 SettingKind::Missing,
@@ -388,17 +388,17 @@ impl Survey<'_> {
     }
 }
 
-fn remove_retries(config: &mut RunConfig, origin: Option<usize>) {
+fn remove_retries(scenario: &mut Scenario, origin: Option<usize>) {
     match origin {
-        Some(source) => config.edit_source(source, |source, _| source.retry = Policy::new("none")),
-        None => config.scenario.policies.retry = Policy::new("none"),
+        Some(source) => scenario.workload[source].retry = Policy::new("none"),
+        None => scenario.policies.retry = Policy::new("none"),
     }
 }
 
-fn set_timeout(config: &mut RunConfig, origin: Option<usize>, timeout: Duration) {
+fn set_timeout(scenario: &mut Scenario, origin: Option<usize>, timeout: Duration) {
     match origin {
-        Some(source) => config.edit_source(source, |source, _| source.timeout = Some(timeout)),
-        None => config.scenario.policies.client.get_or_insert_default().timeout = Some(timeout),
+        Some(source) => scenario.workload[source].timeout = Some(timeout),
+        None => scenario.policies.client.get_or_insert_default().timeout = Some(timeout),
     }
 }
 

@@ -7,13 +7,13 @@ use crate::names::name;
 use crate::report::CauseKind;
 use crate::template::Template;
 use switchyard_base::clock::Time;
-use switchyard_scenario::{Arrivals, RateRow, RunConfig, Source, SourceAdditions};
+use switchyard_scenario::{Arrivals, RateRow, Scenario, Source};
 
 /// The most rises of one table that are tested one by one. More count as its fluctuation.
 const RISES_MAX: usize = 8;
 
-pub fn suspects(config: &RunConfig) -> Vec<Suspect> {
-    let starts: Vec<_> = config.sources().map(|(source, added)| start(source, added)).collect();
+pub fn suspects(scenario: &Scenario) -> Vec<Suspect> {
+    let starts: Vec<_> = scenario.workload.iter().map(start).collect();
     let earliest = starts.iter().flatten().min().copied();
     let has_others = starts.iter().flatten().count() > 1;
     let (rise, fluctuation): (Template, Template) = if has_others {
@@ -24,22 +24,23 @@ pub fn suspects(config: &RunConfig) -> Vec<Suspect> {
     } else {
         (name(CauseKind::Spike), &["the fluctuation of traffic", "流量起伏不定"])
     };
-    let goals = Goal::all(&config.scenario);
+    let goals = Goal::all(&scenario);
 
     let mut suspects = Vec::new();
-    for (index, (source, added)) in config.sources().enumerate() {
+    for (index, source) in scenario.workload.iter().enumerate() {
         let Some(start) = starts[index] else { continue };
         let mut push = |name, at, removal| {
             let suspect = Suspect::new(name, &source.class, at, removal);
             suspects.push(Suspect { kind: Some(CauseKind::Spike), ..suspect });
         };
 
-        let rises = added.arrivals.as_ref().map_or(Vec::new(), |table| rises(&table.rows));
+        let rises = source.rate_table().map_or(Vec::new(), |table| rises(&table.rows));
         if let Some(arrivals) = &source.arrivals
+            && let Some(rate) = source.mean_rate(scenario.until)
             && (rises.len() > RISES_MAX
                 || matches!(arrivals, Arrivals::Bursty { .. } | Arrivals::Diurnal { .. }))
         {
-            push(fluctuation, start, Removal::Steady(index, arrivals.mean_rate()));
+            push(fluctuation, start, Removal::Steady(index, rate));
         } else {
             for (at, rows) in rises {
                 push(rise, at, Removal::Rates(index, rows));
@@ -48,7 +49,7 @@ pub fn suspects(config: &RunConfig) -> Vec<Suspect> {
 
         // A goal about a class has no value without the requests of that class.
         let is_measured = goals.iter().any(|goal| goal.class() == Some(&source.class));
-        let ramps_up = starts_at_zero_rate(added) && has_busier_source(config, source, start);
+        let ramps_up = starts_at_zero_rate(source) && has_busier_source(scenario, source, start);
         let is_late = Some(start) > earliest || ramps_up;
         if is_late && source.tasks.is_empty() && !is_measured {
             let name = &["the start of {0} traffic at {1}", "{0} 的流量从 {1} 起涌入"];
@@ -59,8 +60,8 @@ pub fn suspects(config: &RunConfig) -> Vec<Suspect> {
 }
 
 /// Returns the time at which a source begins, or `None` if it is only called.
-fn start(source: &Source, added: &SourceAdditions) -> Option<Time> {
-    if let Some(table) = &added.arrivals {
+fn start(source: &Source) -> Option<Time> {
+    if let Some(table) = source.rate_table() {
         let first = table.rows.iter().position(|row| row.rate > 0.0)?;
         let from = first.saturating_sub(table.rows[first].ramp.into());
         return Some(table.rows[from].at.max(source.start));
@@ -70,19 +71,20 @@ fn start(source: &Source, added: &SourceAdditions) -> Option<Time> {
 }
 
 /// Returns whether a source begins with a ramp from no traffic.
-fn starts_at_zero_rate(added: &SourceAdditions) -> bool {
-    let mut rows = added.arrivals.iter().flat_map(|table| &table.rows);
+fn starts_at_zero_rate(source: &Source) -> bool {
+    let mut rows = source.rate_table().into_iter().flat_map(|table| &table.rows);
     rows.find(|row| row.rate > 0.0).is_some_and(|row| row.ramp)
 }
 
 /// Returns whether a source that has begun by the time `at` sends more than `source`. If none does,
 /// `source` is the load for which the system is designed, even if it ramps up.
-fn has_busier_source(config: &RunConfig, source: &Source, at: Time) -> bool {
+fn has_busier_source(scenario: &Scenario, source: &Source, at: Time) -> bool {
     // The rate of a closed loop or of listed tasks is unknown, so they count as the main load.
-    let rate = |source: &Source| source.arrivals.as_ref().map_or(f64::MAX, Arrivals::mean_rate);
-    config.sources().any(|(other, added)| {
-        start(other, added).is_some_and(|start| start <= at) && rate(other) > rate(source)
-    })
+    let rate = |source: &Source| source.mean_rate(scenario.until).unwrap_or(f64::MAX);
+    scenario
+        .workload
+        .iter()
+        .any(|other| start(other).is_some_and(|start| start <= at) && rate(other) > rate(source))
 }
 
 /// Returns the rate above which the row at `index` is a rise: that of the previous row, or the

@@ -7,7 +7,7 @@ use crate::names::name;
 use crate::report::CauseKind;
 use crate::template::Template;
 use switchyard_base::order::sort_by_key;
-use switchyard_scenario::{Action, ActionReader, Errors, Input, Scenario, Step, to_inline_yaml};
+use switchyard_scenario::{Errors, Input, Scenario, Step, to_inline_yaml};
 use switchyard_world::system::SystemHistory;
 
 /// The name of a step that has no name of its own.
@@ -16,11 +16,9 @@ const ANY_STEP: Template = &["the step {0} at {1}", "在 {1} 时执行了 {0}"];
 /// Returns the suspects in the script, in order of time. Steps that do the same to several
 /// replicas of a tier at once are one suspect.
 pub fn suspects(scenario: &Scenario, history: &SystemHistory) -> Vec<Suspect> {
-    let actions = ActionReader::new(scenario);
     let mut steps: Vec<(usize, &Step)> = scenario.script.iter().enumerate().collect();
     steps.retain(|(_, step)| {
-        step.at <= history.end()
-            && (!is_repair(&step.input, &actions) || ends_speed_up(scenario, step))
+        step.at <= history.end() && (!is_repair(&step.input) || ends_speed_up(scenario, step))
     });
     sort_by_key(&mut steps, |(index, step)| (step.at.0, *index as _));
 
@@ -39,13 +37,13 @@ pub fn suspects(scenario: &Scenario, history: &SystemHistory) -> Vec<Suspect> {
             continue;
         }
 
-        let (kind, template, mut subject) = describe(actions.read(&step.input));
+        let (kind, template, mut subject) = describe(&step.input);
         let mut indices = vec![index];
         let simultaneous =
             steps[position + 1..].iter().take_while(|(_, it)| it.at.since(step.at) < SIMULTANEOUS);
         for &(other, Step { input, .. }) in simultaneous {
             if is_alike(&step.input, input, history) {
-                subject = format!("{subject}, {}", describe(actions.read(input)).2);
+                subject = format!("{subject}, {}", describe(input).2);
                 indices.push(other);
                 is_taken[other] = true;
             }
@@ -53,7 +51,7 @@ pub fn suspects(scenario: &Scenario, history: &SystemHistory) -> Vec<Suspect> {
 
         // A later fault of a crashed node is skipped, and would act only in the experiments.
         for &(other, later) in &steps[position + 1..] {
-            if !is_taken[other] && is_masked(scenario, &actions, step, later) {
+            if !is_taken[other] && is_masked(scenario, step, later) {
                 indices.push(other);
                 is_taken[other] = true;
             }
@@ -69,12 +67,12 @@ pub fn injects_errors(errors: &Errors) -> bool {
     errors.rate > 0.0 || errors.nodes.values().any(|rate| *rate > 0.0)
 }
 
-fn is_repair(input: &Input, actions: &ActionReader) -> bool {
+fn is_repair(input: &Input) -> bool {
     match input {
-        Input::Uncordon(_) | Input::Up(_) => true,
+        Input::Uncordon(_) | Input::Up(_) | Input::CancelFaults => true,
         Input::SetErrors(errors) => !injects_errors(errors) && errors.overload.is_none(),
-        _ if actions.read(input) == Action::CancelFaults => true,
-        _ => actions.is_fault_or_repair(input) && !input.is_fault(),
+
+        _ => input.is_fault_or_repair() && !input.is_fault(),
     }
 }
 
@@ -88,9 +86,9 @@ fn ends_speed_up(scenario: &Scenario, step: &Step) -> bool {
 }
 
 /// Returns whether `crash` leaves a node down until the `later` fault of that node.
-fn is_masked(scenario: &Scenario, actions: &ActionReader, crash: &Step, later: &Step) -> bool {
+fn is_masked(scenario: &Scenario, crash: &Step, later: &Step) -> bool {
     let Input::Crash(node) = &crash.input else { return false };
-    let (kind, _, subject) = describe(actions.read(&later.input));
+    let (kind, _, subject) = describe(&later.input);
     let is_restart = |step: &Step| {
         matches!(step.input, Input::Restart(_)) && (crash.at..=later.at).contains(&step.at)
     };
@@ -171,24 +169,16 @@ fn scaling(
     (Suspect { may_help, ..suspect }, indices)
 }
 
-/// Returns the kind of trigger that `action` is, the template of its name, and its subject.
-fn describe(action: Action) -> (Option<CauseKind>, Template, String) {
+/// Returns the kind of trigger that `input` is, the template of its name, and its subject.
+fn describe(input: &Input) -> (Option<CauseKind>, Template, String) {
     let trigger = |kind, subject: &str| (Some(kind), name(kind), subject.to_owned());
-    let input = match action {
-        Action::Plain(input) => input,
-        Action::FlushCache(target) => return trigger(CauseKind::Flush, target),
-        Action::Stall(stall) => return trigger(CauseKind::Pause, &stall.node),
-        Action::SetLoad { percent, .. } => {
-            let template = &["the change of the load to {0} % at {1}", "负载在 {1} 时变为 {0}%"];
-            return (None, template, percent.to_string());
-        }
-        Action::DelayMessage { .. } => return (None, ANY_STEP, "stall".to_owned()),
-        Action::CancelRequests(_) | Action::MendLink(..) | Action::CancelFaults => {
-            return (None, ANY_STEP, "cancel".to_owned());
-        }
-    };
-
     let (template, subject): (Template, _) = match input {
+        Input::Flush(target) => return trigger(CauseKind::Flush, target),
+        Input::Stall(stall) => return trigger(CauseKind::Pause, &stall.node),
+        Input::SetLoad(change) => (
+            &["the change of the load to {0} % at {1}", "负载在 {1} 时变为 {0}%"],
+            change.percent.to_string(),
+        ),
         Input::Crash(node) => return trigger(CauseKind::Crash, node),
         Input::Pause(node) => return trigger(CauseKind::Pause, node),
         Input::Slow(slow) => return trigger(CauseKind::SlowReplica, &slow.node),

@@ -2,7 +2,7 @@
 
 use crate::Run;
 use switchyard_diagnosis::{Budget, CauseKind, Diagnosis, confirm_causes, explain_growing_backlog};
-use switchyard_scenario::RunConfig;
+use switchyard_scenario::Scenario;
 
 /// Requests that make one query of 100 ms. The tier `other` gets no calls.
 const SYSTEM: &str = "
@@ -147,7 +147,7 @@ expect: {requests.latency.p99: {max: 400ms}}
 fn the_loss_of_messages_is_named() {
     let lossy = [("workload.1.service", "25ms"), ("network", "{latency: 1ms, loss: 0.05}")];
     let verdicts =
-        confirm_causes(&RunConfig::parse_with(SYSTEM, &lossy).unwrap(), Budget::default());
+        confirm_causes(&Scenario::parse_with(SYSTEM, &lossy).unwrap(), Budget::default());
     assert_eq!(
         verdicts[0].evidence.en,
         "Without the loss of messages on the network, the goal is met."
@@ -208,7 +208,7 @@ fn a_predicted_crash_has_the_effect_of_a_crash() {
         ("script", "[{at: 2s, warn: {node: db, for: 3s}}]"),
     ];
     let verdicts =
-        confirm_causes(&RunConfig::parse_with(SYSTEM, &overrides).unwrap(), Budget::default());
+        confirm_causes(&Scenario::parse_with(SYSTEM, &overrides).unwrap(), Budget::default());
     assert_eq!(
         verdicts[0].causes[0].account.headline.en,
         "The failure of db from 2 s made requests to it fail."

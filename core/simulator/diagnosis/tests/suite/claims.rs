@@ -11,7 +11,7 @@ use figures::Figures;
 use std::ops::Range;
 use switchyard_base::rng::Rng;
 use switchyard_diagnosis::{Budget, confirm_causes, distinct_causes};
-use switchyard_scenario::RunConfig;
+use switchyard_scenario::Scenario;
 
 /// The number of kinds of trouble in [`troubled_scenario`].
 const TROUBLE_KINDS: u64 = 10;
@@ -99,7 +99,7 @@ fn check_windows(run: &Run) -> Vec<String> {
 /// Returns the false sentences in the causes that experiments find.
 fn check_causes(run: &Run, yaml: &str) -> Vec<String> {
     let mut false_sentences = Vec::new();
-    let verdicts = confirm_causes(&RunConfig::parse(yaml).unwrap(), Budget::default());
+    let verdicts = confirm_causes(&Scenario::parse(yaml).unwrap(), Budget::default());
     for cause in distinct_causes(&verdicts) {
         let tested = cause.tested.into_iter().map(|sentence| sentence.en);
         false_sentences.extend(tested.filter(|sentence| !reruns::support(yaml, sentence)));
@@ -162,7 +162,7 @@ fn troubled_scenario(seed: u64) -> String {
     let yaml = system.yaml();
     let Some((key, value)) = setting else { return yaml };
     let path = format!("workload.{index}.{key}");
-    RunConfig::parse_with(&yaml, &[(path.as_str(), value.as_str())]).unwrap().to_yaml()
+    Scenario::parse_with(&yaml, &[(path.as_str(), value.as_str())]).unwrap().to_yaml()
 }
 
 /// Returns the parts of `text` that stand for the `{}` in `pattern`, if it fits.

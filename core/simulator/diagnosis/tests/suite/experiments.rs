@@ -1,7 +1,7 @@
 //! One small system for each way in which changes can combine.
 
 use switchyard_diagnosis::{Budget, Verdict, confirm_causes};
-use switchyard_scenario::RunConfig;
+use switchyard_scenario::Scenario;
 
 /// A healthy system. Its web tier needs 1.6 of its 4 cores, and so does its database.
 const SYSTEM: &str = "
@@ -26,7 +26,7 @@ const BYSTANDER: &str = "{at: 7s, slow: {node: db1, factor: 0.8}}";
 fn verdict_within(budget: Budget, steps: &[&str], overrides: &[(&str, &str)]) -> Verdict {
     let script = format!("[{}]", steps.join(", "));
     let overrides = [&[("script", script.as_str())], overrides].concat();
-    confirm_causes(&RunConfig::parse_with(SYSTEM, &overrides).unwrap(), budget).remove(0)
+    confirm_causes(&Scenario::parse_with(SYSTEM, &overrides).unwrap(), budget).remove(0)
 }
 
 fn verdict(steps: &[&str], overrides: &[(&str, &str)]) -> Verdict {
@@ -154,7 +154,7 @@ workload:
      arrivals: {table: [{at: 0s, rate: 0.5}, {at: 20s, rate: 15}]}}
 expect: {requests.latency.p99: {max: 500ms}}
 ";
-    let verdicts = confirm_causes(&RunConfig::parse(scenario).unwrap(), Budget::default());
+    let verdicts = confirm_causes(&Scenario::parse(scenario).unwrap(), Budget::default());
     assert_eq!(headlines(&verdicts[0]), ["The rise in export traffic at 20 s overloaded web."]);
     assert_eq!(verdicts[0].causes[0].account.scope.en, "From 20 s to 1 min 0 s");
 }
@@ -173,8 +173,8 @@ workload:
 expect: {requests.latency.p99: {max: 500ms}}
 ";
         let overrides = [("workload.0.arrivals.poisson.rate", steady_rate)];
-        let config = RunConfig::parse_with(scenario, &overrides).unwrap();
-        confirm_causes(&config, Budget::default()).remove(0)
+        let scenario = Scenario::parse_with(scenario, &overrides).unwrap();
+        confirm_causes(&scenario, Budget::default()).remove(0)
     };
 
     assert_eq!(names(&verdict("40")), [["the start of export traffic at 0 s"]]);
@@ -206,7 +206,7 @@ workload:
   - {class: db, nodes: [db], service: {fixed: 100ms}}
 expect: {layers.mail.backlog.peak_age: {max: 10s}}
 ";
-    let verdicts = confirm_causes(&RunConfig::parse(scenario).unwrap(), Budget::default());
+    let verdicts = confirm_causes(&Scenario::parse(scenario).unwrap(), Budget::default());
     assert_eq!(
         headlines(&verdicts[0]),
         ["The rise in traffic at 2 s exhausted the connection pool for db."]

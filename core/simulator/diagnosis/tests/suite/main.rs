@@ -18,7 +18,7 @@ mod random_system;
 
 use switchyard_base::clock::Time;
 use switchyard_diagnosis::{Diagnosis, Goal, diagnose, explain_miss};
-use switchyard_scenario::RunConfig;
+use switchyard_scenario::Scenario;
 use switchyard_world::expect::{ExpectationResult, check_expectations};
 use switchyard_world::system::SystemHistory;
 use switchyard_world::world::World;
@@ -32,15 +32,15 @@ struct Run {
 
 impl Run {
     fn new(yaml: &str, overrides: &[(&str, &str)]) -> Self {
-        let config = RunConfig::parse_with(yaml, overrides)
-            .unwrap_or_else(|error| panic!("{error}\n{yaml}"));
-        let mut world = World::from_config(&config).unwrap();
+        let scenario =
+            Scenario::parse_with(yaml, overrides).unwrap_or_else(|error| panic!("{error}\n{yaml}"));
+        let mut world = World::new(&scenario).unwrap();
         world.record_system();
         world.run(Time::NEVER, &mut ());
-        let results = check_expectations(&config.scenario, &world.view(), &world);
+        let results = check_expectations(&scenario, &world.view(), &world);
         Self {
             history: world.system_history().unwrap(),
-            goals: Goal::all(&config.scenario),
+            goals: Goal::all(&scenario),
             meets_goals: results.iter().all(ExpectationResult::is_met),
         }
     }

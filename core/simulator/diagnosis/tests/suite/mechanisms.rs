@@ -1,7 +1,7 @@
 //! One small system for each setting that can be a mechanism, and for each cure that is none.
 
 use switchyard_diagnosis::{Budget, SharedCause, confirm_causes, distinct_causes};
-use switchyard_scenario::RunConfig;
+use switchyard_scenario::Scenario;
 
 /// A healthy system. Its database needs 1.2 of its 2 cores.
 const SYSTEM: &str = "
@@ -41,8 +41,8 @@ const SPIKE: (&str, &str) = (
 const RATE_LIMIT: (&str, &str) = ("workload.1.admit", "{token_bucket: {rate: 60, burst: 10}}");
 
 fn causes(yaml: &str, overrides: &[(&str, &str)]) -> Vec<SharedCause> {
-    let config = RunConfig::parse_with(yaml, overrides).unwrap();
-    distinct_causes(&confirm_causes(&config, Budget::default()))
+    let scenario = Scenario::parse_with(yaml, overrides).unwrap();
+    distinct_causes(&confirm_causes(&scenario, Budget::default()))
 }
 
 /// Returns the headline, the sentences about experiments, and the steps of the only cause.
@@ -280,6 +280,6 @@ fn many_settings_take_a_bounded_number_of_runs() {
             "- {{class: c{index}, arrivals: {{poisson: {{rate: 3}}}}, service: 9ms, timeout: 1ms}}\n"
         );
     }
-    let verdicts = confirm_causes(&RunConfig::parse(&yaml).unwrap(), Budget::default());
+    let verdicts = confirm_causes(&Scenario::parse(&yaml).unwrap(), Budget::default());
     assert_eq!(verdicts[0].run_count, 16);
 }

@@ -10,7 +10,7 @@ use std::fmt::Write;
 use std::ops::Range;
 use switchyard_base::rng::Rng;
 use switchyard_diagnosis::{Budget, confirm_causes};
-use switchyard_scenario::RunConfig;
+use switchyard_scenario::Scenario;
 
 const NAMES: [&str; 5] = ["web", "cart", "search", "prices", "stock"];
 /// The number of kinds of problem. The last is a flaw of the design, which comes alone because it
@@ -36,9 +36,9 @@ fn check(seeds: Range<u64>) {
     for seed in seeds {
         let system = System::new(seed);
         let yaml = system.yaml();
-        let config = RunConfig::parse(&yaml).unwrap_or_else(|error| panic!("{error}\n{yaml}"));
+        let scenario = Scenario::parse(&yaml).unwrap_or_else(|error| panic!("{error}\n{yaml}"));
         let mut named = Vec::new();
-        for verdict in confirm_causes(&config, Budget::default()) {
+        for verdict in confirm_causes(&scenario, Budget::default()) {
             runs += verdict.run_count;
             for cause in verdict.causes {
                 if cause.changes.is_empty() {

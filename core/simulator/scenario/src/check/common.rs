@@ -47,6 +47,14 @@ pub(super) fn check_positive(path: &str, value: Duration) -> CheckResult {
     }
 }
 
+pub(super) fn check_duration(path: &str, length: Duration) -> CheckResult {
+    if length.0 > LONGEST_MICROS {
+        Err(Problem::new(path, phrase!("a time beyond 285 years", "时间超过 285 年")))
+    } else {
+        Ok(())
+    }
+}
+
 pub(super) fn check_name(path: &str, name: Option<&str>) -> CheckResult {
     let Some(name) = name else { return Ok(()) };
     if name.is_empty()
@@ -101,10 +109,8 @@ impl Source {
         let defaults = self.declared_attributes();
         check_attributes(&defaults, regions)?;
 
-        // A source's tasks may call other sources. `Scenario` stores only the first of those calls,
-        // so any caller might reach this source. One that is never called gets a warning instead of
-        // an error.
-        let is_called = || scenario.workload.iter().any(|other| other.calls.is_some());
+        // A source that no call reaches gets a note instead of an error.
+        let is_called = || scenario.workload.iter().any(|other| !other.listed_calls().is_empty());
         // `think` is the think time of closed-loop clients, and `service` the distribution of a
         // task's work.
         match (&self.arrivals, self.tasks.is_empty()) {
@@ -244,7 +250,9 @@ impl Source {
                 ),
             ));
         };
-        check_distribution("service", service)?;
+        service
+            .sampler()
+            .map_err(|error| distribution_problem(error, service.kind()).within("service"))?;
 
         if self.limit == Some(0) {
             return Err(Problem::new(

@@ -124,7 +124,8 @@ fn check_horizontal(
     )?;
     check_range("tolerance", scaler.tolerance, 0.0, 1.0)?;
     check_range("every", every.as_secs_f64(), 0.1, 1e6)?;
-    check_scaling_behavior(&scaler.up, *every, u8::MAX).map_err(|problem| problem.within("up"))?;
+    check_scaling_behavior(&scaler.up, *every, crate::service::PERCENT_MAX)
+        .map_err(|problem| problem.within("up"))?;
     check_scaling_behavior(&scaler.down, *every, 100).map_err(|problem| problem.within("down"))?;
 
     check_each("schedule", schedule.len(), &|index| {
@@ -142,7 +143,7 @@ fn check_horizontal(
 fn check_scaling_behavior(
     behavior: &ScalingBehaviour,
     every: Duration,
-    percent_max: u8,
+    percent_max: u32,
 ) -> CheckResult {
     check_window("window", behavior.window.unwrap_or_default(), every)?;
     check_each("policies", behavior.policies.len(), &|index| {

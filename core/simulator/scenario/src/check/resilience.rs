@@ -2,9 +2,10 @@
 
 use super::common::{NEEDS_CENTRAL_QUEUE, check_name, check_positive, check_range};
 use super::{CheckResult, Problem};
+use crate::calls::POOL_SIZE_MAX;
 use crate::{
-    AddedScenarioKeys, AlarmMetric, AlarmRule, CallGraph, Client, Errors, Input, Redundancy,
-    Scenario, Source,
+    AlarmMetric, AlarmRule, CallGraph, Client, Errors, Input, Redundancy, Scenario, ServiceKind,
+    Source,
 };
 use switchyard_base::clock::Duration;
 use switchyard_policies::detect::{DetectionMethod, PEERS_MAX};
@@ -149,7 +150,7 @@ pub(super) fn check(
         checked.map_err(|problem| problem.within(index).within("workload"))?;
         clients_left -= clients;
     }
-    CallGraph::new(scenario, &AddedScenarioKeys::default())?;
+    CallGraph::new(scenario)?;
 
     for (index, alarm) in scenario.alarms.iter().enumerate() {
         check_alarm(alarm).map_err(|problem| problem.within(index).within("alarms"))?;
@@ -164,13 +165,24 @@ fn check_source(scenario: &Scenario, source: &Source, context: &ResilienceContex
     check_positive_if_set("timeout", source.timeout)?;
     // The share of requests that crash their worker.
     check_range("poison", source.poison, 0.0, 1.0)?;
-    for text in &source.nodes {
+    for text in source.listed_nodes() {
         if !scenario.pools().iter().any(|pool| pool.is_selected_by(text)) {
             context.check_worker("nodes", text)?;
         }
     }
-    if !source.nodes.is_empty() && scenario.needs_central_queue() {
+    if !source.listed_nodes().is_empty() && scenario.needs_central_queue() {
         return Err(Problem::new("nodes", NEEDS_CENTRAL_QUEUE));
+    }
+
+    check_range("threads", source.threads.unwrap_or(1).into(), 1.0, POOL_SIZE_MAX)?;
+    check_range("pool", source.pool.unwrap_or(1).into(), 1.0, POOL_SIZE_MAX)?;
+    for (index, call) in source.listed_calls().iter().enumerate() {
+        call.check().map_err(|problem| problem.within(index).within("calls"))?;
+    }
+    check_served_by(scenario, source)?;
+
+    if let Some(patience) = &source.patience {
+        super::common::check_distribution("patience", patience)?;
     }
     if let Some(think_time) = &source.think {
         super::common::check_distribution("think", think_time)?;
@@ -185,6 +197,35 @@ fn check_source(scenario: &Scenario, source: &Source, context: &ResilienceContex
         }
     }
     Ok(())
+}
+
+/// Checks the service that is named to serve the class of `source`.
+fn check_served_by(scenario: &Scenario, source: &Source) -> CheckResult {
+    let Source { served_by: Some(name), class, .. } = source else { return Ok(()) };
+    let scaled = scenario.scalers().iter().map(|scaler| (&scaler.service, &scaler.class));
+    let mut pairs = scenario.served_classes().chain(scaled);
+
+    let message = match scenario.services.iter().find(|service| service.name == *name) {
+        None => message!("there is no service {name:?}", "没有服务“{name}”"),
+        Some(service) if service.kind == ServiceKind::Job => {
+            message!("a job serves no requests", "作业不处理请求")
+        }
+        _ if scenario.until.is_none() => {
+            message!(
+                "a service never stops: set until to end the run",
+                "服务不会自行停止：请写明运行何时结束"
+            )
+        }
+        _ if pairs.any(|(service, other)| other == class && service != name) => message!(
+            "class {class:?} already has another service: a class has only one",
+            "类别“{class}”已经有另一个服务：一个类别只能有一个服务"
+        ),
+        _ => {
+            return super::elastic::check_served_class(scenario, class)
+                .map_err(|problem| problem.within("served_by"));
+        }
+    };
+    Err(Problem::new("served_by", message))
 }
 
 fn check_alarm(alarm: &AlarmRule) -> CheckResult {

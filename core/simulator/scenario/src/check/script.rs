@@ -6,9 +6,7 @@ mod known_names;
 use super::common::{LargestNodes, Regions, check_attributes, check_range};
 use super::services::{check_rollout, check_scale, service_named};
 use super::{CheckResult, LISTED_TASKS_MAX, Problem};
-use crate::{
-    ALL_PEERS, Action, ActionReader, ControlReadMode, Impair, Input, Scenario, Step, Submit,
-};
+use crate::{ALL_PEERS, ControlReadMode, Impair, Input, Scenario, Step, Submit};
 use known_names::{KnownNames, NodeLifetime, dynamic_prefixes, has_prefix};
 use std::collections::{BTreeMap, BTreeSet};
 use switchyard_base::clock::{LONGEST_MICROS, Time};
@@ -86,7 +84,7 @@ pub(super) fn check(
     let is_worker = |name: &str| workers.contains(name) || has_prefix(name, &prefixes);
     // The checker for the inputs that concern resilience, such as injected errors.
     let resilience = scenario.resilience_context(workers.len(), &is_worker);
-    let actions = ActionReader::new(scenario);
+
     for (index, step) in order {
         let input = &step.input;
         let check_timed = |node: &str, key: &str| {
@@ -100,132 +98,123 @@ pub(super) fn check(
             outcome.map_err(|problem| problem.within(key))
         };
 
-        match actions.read(input) {
-            Action::CancelRequests(class) => check_cancel(&known_names, class),
-            Action::Stall(condition) => check_timed(&condition.node, "stall"),
-            Action::DelayMessage { .. } | Action::CancelFaults => Ok(()),
-            Action::MendLink(first, second) => known_names
+        match input {
+            Input::Cancel(class) => check_cancel(&known_names, class),
+            Input::Stall(condition) => check_timed(&condition.node, "stall"),
+            Input::DelayMessage { .. } | Input::CancelFaults => Ok(()),
+            Input::MendLink(first, second) => known_names
                 .check_endpoint("cancel", first, step.at)
                 .and_then(|()| known_names.check_endpoint("cancel", second, step.at)),
-            Action::FlushCache(target) => {
-                known_names.check_class_or_worker("flush", target, step.at)
+            Input::Flush(target) => known_names.check_class_or_worker("flush", target, step.at),
+            Input::SetLoad(change) => {
+                change.check(scenario.workload.iter().any(|source| change.affects(source)))
             }
-            Action::SetLoad { percent, class } => {
-                let has_source = scenario.workload.iter().any(|source| {
-                    source.arrivals.is_some() && class.is_none_or(|class| class == source.class)
-                });
-                crate::check_load_change(percent, class, has_source)
+            Input::Crash(name) => known_names.check_worker_or_control("crash", name, step.at),
+            Input::Restart(name) => known_names.check_worker_or_control("restart", name, step.at),
+            Input::Pause(name) => known_names.check_worker_or_control("pause", name, step.at),
+            Input::Resume(name) => known_names.check_worker_or_control("resume", name, step.at),
+            Input::Timeout(name) => known_names.check_control("timeout", name),
+            Input::Transfer(name) => known_names.check_control("transfer", name),
+            Input::Cut(link) => known_names
+                .check_link_ends(&link.from, &link.to)
+                .and_then(|()| known_names.check_endpoint("from", &link.from, step.at))
+                .and_then(|()| known_names.check_endpoint("to", &link.to, step.at))
+                .map_err(|problem| problem.within("cut")),
+            Input::Partition(groups) => known_names.check_groups(groups, step.at),
+            Input::Isolate(name) => known_names.check_endpoint("isolate", name, step.at),
+            Input::Impair(impair) => check_impair(&known_names, impair, step.at)
+                .map_err(|problem| problem.within("impair")),
+            Input::Drift { node, rate } => known_names
+                .check_control("node", node)
+                .and_then(|()| check_range("rate", *rate, 0.1, 10.0))
+                .map_err(|problem| problem.within("drift")),
+            Input::SlowDisk { node, .. } => known_names
+                .check_control("node", node)
+                .map_err(|problem| problem.within("slow_disk")),
+            Input::LyingDisk { node, writes } => known_names
+                .check_control("node", node)
+                .and_then(|()| check_range("writes", f64::from(*writes), 0.0, LOST_WRITES_MAX))
+                .map_err(|problem| problem.within("lying_disk")),
+            Input::CorruptDisk { node, .. } => known_names
+                .check_control("node", node)
+                .map_err(|problem| problem.within("corrupt_disk")),
+            Input::CorruptResults(_) if scenario.disks.is_none() => Err(Problem::new(
+                "corrupt_results",
+                phrase!(
+                    "workers keep no results: expected disks.results",
+                    "工作节点不保存结果：需要设置 disks.results"
+                ),
+            )),
+            Input::CorruptResults(name) => {
+                known_names.check_worker("corrupt_results", name, step.at)
             }
-            Action::Plain(input) => match input {
-                Input::Crash(name) => known_names.check_worker_or_control("crash", name, step.at),
-                Input::Restart(name) => {
-                    known_names.check_worker_or_control("restart", name, step.at)
-                }
-                Input::Pause(name) => known_names.check_worker_or_control("pause", name, step.at),
-                Input::Resume(name) => known_names.check_worker_or_control("resume", name, step.at),
-                Input::Timeout(name) => known_names.check_control("timeout", name),
-                Input::Transfer(name) => known_names.check_control("transfer", name),
-                Input::Cut(link) => known_names
-                    .check_link_ends(&link.from, &link.to)
-                    .and_then(|()| known_names.check_endpoint("from", &link.from, step.at))
-                    .and_then(|()| known_names.check_endpoint("to", &link.to, step.at))
-                    .map_err(|problem| problem.within("cut")),
-                Input::Partition(groups) => known_names.check_groups(groups, step.at),
-                Input::Isolate(name) => known_names.check_endpoint("isolate", name, step.at),
-                Input::Impair(impair) => check_impair(&known_names, impair, step.at)
-                    .map_err(|problem| problem.within("impair")),
-                Input::Drift { node, rate } => known_names
+            Input::FillDisk(name) => known_names.check_control("fill_disk", name),
+            Input::FreeDisk(name) => known_names.check_control("free_disk", name),
+            Input::Snapshot(name) => known_names.check_control("snapshot", name),
+            // Every replicated control plane has `n1`, so this checks that there is one.
+            Input::Write(_) => known_names.check_control("write", "n1"),
+            Input::Read(name) => known_names.check_control("read", name),
+            Input::ReadAs { node, way: mode } => {
+                let lease = |()| check_lease(scenario, *mode);
+                known_names
                     .check_control("node", node)
-                    .and_then(|()| check_range("rate", *rate, 0.1, 10.0))
-                    .map_err(|problem| problem.within("drift")),
-                Input::SlowDisk { node, .. } => known_names
-                    .check_control("node", node)
-                    .map_err(|problem| problem.within("slow_disk")),
-                Input::LyingDisk { node, writes } => known_names
-                    .check_control("node", node)
-                    .and_then(|()| check_range("writes", f64::from(*writes), 0.0, LOST_WRITES_MAX))
-                    .map_err(|problem| problem.within("lying_disk")),
-                Input::CorruptDisk { node, .. } => known_names
-                    .check_control("node", node)
-                    .map_err(|problem| problem.within("corrupt_disk")),
-                Input::CorruptResults(_) if scenario.disks.is_none() => Err(Problem::new(
-                    "corrupt_results",
-                    phrase!(
-                        "workers keep no results: expected disks.results",
-                        "工作节点不保存结果：需要设置 disks.results"
-                    ),
-                )),
-                Input::CorruptResults(name) => {
-                    known_names.check_worker("corrupt_results", name, step.at)
-                }
-                Input::FillDisk(name) => known_names.check_control("fill_disk", name),
-                Input::FreeDisk(name) => known_names.check_control("free_disk", name),
-                Input::Snapshot(name) => known_names.check_control("snapshot", name),
-                // Every replicated control plane has `n1`, so this checks that there is one.
-                Input::Write(_) => known_names.check_control("write", "n1"),
-                Input::Read(name) => known_names.check_control("read", name),
-                Input::ReadAs { node, way: mode } => {
-                    let lease = |()| check_lease(scenario, *mode);
-                    known_names
-                        .check_control("node", node)
-                        .and_then(lease)
-                        .map_err(|problem| problem.within("read_as"))
-                }
-                Input::AddLearner(name) => known_names.check_control("add_learner", name),
-                Input::Promote(name) => known_names.check_control("promote", name),
-                Input::RemoveMember(name) => known_names.check_control("remove_member", name),
-                Input::SetReplicas { voters, .. } => known_names
-                    .check_voters(voters)
-                    .map_err(|problem| problem.within("set_replicas")),
-                Input::Update(rollout) => {
-                    check_rollout(scenario, rollout).map_err(|problem| problem.within("update"))
-                }
-                Input::Scale { service, replicas } => service_named(scenario, "service", service)
-                    .and_then(|found| check_scale(found, *replicas))
-                    .map_err(|problem| problem.within("scale")),
-                Input::Drain(name) => known_names.check_worker("drain", name, step.at),
-                Input::Uncordon(name) => known_names.check_worker("uncordon", name, step.at),
-                // These inputs name no node: they act on all services (`Down`, `Up`), on election
-                // timers, on one message, or on the whole network.
-                Input::Down(_)
-                | Input::Up(_)
-                | Input::SplitVote(_)
-                | Input::AlignTimers(_)
-                | Input::SpreadTimers(_)
-                | Input::Drop(_)
-                | Input::Hold(_)
-                | Input::Deliver(_)
-                | Input::Heal(_) => Ok(()),
-                Input::Slow(slow) => {
-                    known_names.check_slow(slow, step.at).map_err(|problem| problem.within("slow"))
-                }
-                Input::RemoveNode(name) => known_names.remove(name, step.at),
-                Input::Submit(submit) => {
-                    check_submit(submit, scenario, largest_nodes, regions, &mut tasks)
-                        .map_err(|problem| problem.within("submit"))
-                }
-                Input::SetPlace(policy) => scenario
-                    .policies
-                    .check_place_policy(policy)
-                    .map_err(|problem| problem.within("set_place")),
-                Input::AddNode(_)
-                | Input::SetQueue(_)
-                | Input::SetBalance(_)
-                | Input::SetPredict(_) => Ok(()),
-                Input::Warn(condition) => check_timed(&condition.node, "warn"),
-                input @ Input::SetErrors(_) => {
-                    let selects_worker = |text: &str| {
-                        is_worker(text)
-                            || known_names.selector(text).is_some()
-                                && known_names.check_worker("", text, step.at).is_ok()
-                    };
-                    let context = scenario.resilience_context(workers.len(), &selects_worker);
-                    context.check_input(input).map_err(|problem| problem.within("set_errors"))
-                }
-                input => resilience
-                    .check_input(input)
-                    .map_err(|problem| problem.within(input.resilience_key().unwrap_or_default())),
-            },
+                    .and_then(lease)
+                    .map_err(|problem| problem.within("read_as"))
+            }
+            Input::AddLearner(name) => known_names.check_control("add_learner", name),
+            Input::Promote(name) => known_names.check_control("promote", name),
+            Input::RemoveMember(name) => known_names.check_control("remove_member", name),
+            Input::SetReplicas { voters, .. } => {
+                known_names.check_voters(voters).map_err(|problem| problem.within("set_replicas"))
+            }
+            Input::Update(rollout) => {
+                check_rollout(scenario, rollout).map_err(|problem| problem.within("update"))
+            }
+            Input::Scale { service, replicas } => service_named(scenario, "service", service)
+                .and_then(|found| check_scale(found, *replicas))
+                .map_err(|problem| problem.within("scale")),
+            Input::Drain(name) => known_names.check_worker("drain", name, step.at),
+            Input::Uncordon(name) => known_names.check_worker("uncordon", name, step.at),
+            // These inputs name no node: they act on all services (`Down`, `Up`), on election
+            // timers, on one message, or on the whole network.
+            Input::Down(_)
+            | Input::Up(_)
+            | Input::SplitVote(_)
+            | Input::AlignTimers(_)
+            | Input::SpreadTimers(_)
+            | Input::Drop(_)
+            | Input::Hold(_)
+            | Input::Deliver(_)
+            | Input::Heal(_) => Ok(()),
+            Input::Slow(slow) => {
+                known_names.check_slow(slow, step.at).map_err(|problem| problem.within("slow"))
+            }
+            Input::RemoveNode(name) => known_names.remove(name, step.at),
+            Input::Submit(submit) => {
+                check_submit(submit, scenario, largest_nodes, regions, &mut tasks)
+                    .map_err(|problem| problem.within("submit"))
+            }
+            Input::SetPlace(policy) => scenario
+                .policies
+                .check_place_policy(policy)
+                .map_err(|problem| problem.within("set_place")),
+            Input::AddNode(_)
+            | Input::SetQueue(_)
+            | Input::SetBalance(_)
+            | Input::SetPredict(_) => Ok(()),
+            Input::Warn(condition) => check_timed(&condition.node, "warn"),
+            input @ Input::SetErrors(_) => {
+                let selects_worker = |text: &str| {
+                    is_worker(text)
+                        || known_names.selector(text).is_some()
+                            && known_names.check_worker("", text, step.at).is_ok()
+                };
+                let context = scenario.resilience_context(workers.len(), &selects_worker);
+                context.check_input(input).map_err(|problem| problem.within("set_errors"))
+            }
+            input => resilience
+                .check_input(input)
+                .map_err(|problem| problem.within(input.resilience_key().unwrap_or_default())),
         }
         .map_err(|problem| problem.within(index))?;
     }

@@ -3,7 +3,7 @@
 use super::common::{NEEDS_CENTRAL_QUEUE, check_positive, check_range};
 use super::resilience::CLIENTS_WITH_DEPENDENCIES;
 use super::{CheckResult, Problem};
-use crate::{Action, ActionReader, CacheSpec, NodeIndex, Scenario, Tiers};
+use crate::{CacheSpec, Input, NodeIndex, Scenario, Tiers};
 use std::collections::BTreeSet;
 use switchyard_text::{message, phrase};
 
@@ -118,10 +118,9 @@ fn check_flushes(scenario: &Scenario, tiers: &Tiers, nodes: &NodeIndex) -> Check
         hosts.extend(tiers.of_source(index).workers(nodes));
     }
 
-    let actions = ActionReader::new(scenario).with_caches(scenario, tiers);
     for (path, input) in scenario.steps() {
-        let Action::FlushCache(target) = actions.read(input) else { continue };
-        let has_cache = match (first_sources.get(target), nodes.select(target)) {
+        let Input::Flush(target) = input else { continue };
+        let has_cache = match (first_sources.get(target.as_str()), nodes.select(target)) {
             (Some(&source), _) if tiers.keys[source].cache.is_some() => true,
             // The target joins during the run, and may then belong to any tier.
             (None, []) => tiers.keys.iter().any(|keys| keys.cache.is_some()),

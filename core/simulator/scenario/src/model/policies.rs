@@ -1,21 +1,16 @@
 //! The policies that are in effect at the start of a run, and the paths in the file that set them.
 
 use super::{Model, SourceModel};
-use crate::{Binding, Client, Detect, Policies, RunConfig, Source, SourceAdditions};
+use crate::{Binding, Client, Policies, Source};
 use serde::Serialize;
 use switchyard_base::clock::Duration;
 use switchyard_base::policy::Stack;
 use switchyard_policies::admit::Admit;
 use switchyard_policies::balance::BalancePolicy;
-use switchyard_policies::detect::DetectPolicy;
 use switchyard_policies::guard::Guard;
-use switchyard_policies::heal::Heal;
-use switchyard_policies::place::PlacePolicy;
-use switchyard_policies::predict::PredictPolicy;
 use switchyard_policies::queue::QueuePolicy;
 use switchyard_policies::retry::RetryPolicy;
 use switchyard_policies::script::Role;
-use switchyard_policies::standby::StandbyPolicy;
 
 /// A policy that is in effect, with its origin in the file.
 #[derive(Clone, Copy, Debug)]
@@ -66,12 +61,12 @@ pub(crate) enum Scope {
 pub(crate) type Origins = [Option<u16>; PolicyKey::ALL.len()];
 
 /// Defines everything that depends on the list of the policies that a source can override. A row
-/// has the key, its scope and its type, the source's value if it sets one, and the run's value.
-/// The second line of a row has the fields to which these two values are written.
+/// has the key, its scope and its type, the source's value if it sets one, the run's value, and the
+/// field to which the run's value is written.
 macro_rules! source_policies {
-    (|$source:ident, $added:ident, $policies:ident|
+    (|$source:ident, $policies:ident|
      $($variant:ident $name:ident, $scope:ident, $kind:ty, $overriding:expr, $default:expr,
-       $source_field:expr, $default_field:expr;)+) => {
+       $default_field:expr;)+) => {
         /// A policy that a source can set in place of that of `policies`.
         #[derive(Clone, Copy, Debug, PartialEq, Eq)]
         pub enum PolicyKey {
@@ -108,14 +103,12 @@ macro_rules! source_policies {
                 }
             }
 
-            /// Gives the source at `index` the value that the key has in `from`, or removes the
-            /// source's own value if `from` is `None`.
-            pub fn set_in_source(self, config: &mut RunConfig, index: usize, from: Option<&Policies>) {
-                let $source = &mut config.scenario.workload[index];
-                let $added = config.additions.source_mut(index);
+            /// Gives `source` the value that the key has in `from`, or removes the source's own value
+            /// if `from` is `None`.
+            pub fn set_in_source(self, source: &mut Source, from: Option<&Policies>) {
                 match self {
                     $(Self::$variant => {
-                        $source_field = from.and_then(|$policies| <$kind>::clone($default).into());
+                        source.$name = from.and_then(|$policies| <$kind>::clone($default).into());
                     })+
                 }
             }
@@ -124,7 +117,7 @@ macro_rules! source_policies {
                 match self { $(Self::$variant => Scope::$scope,)+ }
             }
 
-            pub(crate) fn is_set_by(self, $source: &Source, $added: &SourceAdditions) -> bool {
+            pub(crate) fn is_set_by(self, $source: &Source) -> bool {
                 match self { $(Self::$variant => $overriding.is_some(),)+ }
             }
         }
@@ -153,7 +146,7 @@ macro_rules! source_policies {
             /// Returns a record for each source with the values of `keys`.
             fn source_records(&self, keys: &[PolicyKey]) -> Vec<SourceRecord> {
                 let records = self.sources().map(|source| SourceRecord {
-                    class: source.class().to_owned(),
+                    class: source.class.clone(),
                     $($name: keys.contains(&PolicyKey::$variant).then(|| source.$name().value.clone()),)+
                 });
                 records.collect()
@@ -167,15 +160,13 @@ macro_rules! source_policies {
         }
 
         /// Functions that read each policy at its origin.
-        #[expect(unused_variables, reason = "a policy is either in a source or in its additions")]
         mod lookup {
             use super::*;
 
             $(pub fn $name<'a>(model: &'a Model, origin: Option<usize>) -> Effective<&'a $kind> {
-                let $policies = model.default_policies();
+                let $policies = &model.policies;
                 let overriding = origin.and_then(|index| {
                     let $source = model.source(index).written();
-                    let $added = model.source(index).added();
                     $overriding
                 });
                 Effective { value: overriding.unwrap_or($default), origin, key: PolicyKey::$variant }
@@ -185,23 +176,23 @@ macro_rules! source_policies {
 }
 
 source_policies! {
-    |source, added, policies|
-    Binding binding, Tier, Binding, added.binding.as_ref(), &policies.binding,
-        added.binding, policies.binding;
-    Queue queue, Tier, QueuePolicy, added.queue.as_ref(), &policies.queue,
-        added.queue, policies.queue;
-    Balance balance, Tier, BalancePolicy, added.balance.as_ref(), &policies.balance,
-        added.balance, policies.balance;
-    QueueLimit queue_limit, Tier, Option<u32>, if_set(&added.queue_limit), &policies.queue_limit,
-        added.queue_limit, policies.queue_limit;
+    |source, policies|
+    Binding binding, Tier, Binding, source.binding.as_ref(), &policies.binding,
+        policies.binding;
+    Queue queue, Tier, QueuePolicy, source.queue.as_ref(), &policies.queue,
+        policies.queue;
+    Balance balance, Tier, BalancePolicy, source.balance.as_ref(), &policies.balance,
+        policies.balance;
+    QueueLimit queue_limit, Tier, Option<u32>, if_set(&source.queue_limit), &policies.queue_limit,
+        policies.queue_limit;
     Timeout timeout, NamedClass, Option<Duration>, if_set(&source.timeout), default_timeout(policies),
-        source.timeout, policies.client.get_or_insert_default().timeout;
+        policies.client.get_or_insert_default().timeout;
     Retry retry, NamedClass, Option<RetryPolicy>, if_set(&source.retry), &policies.retry,
-        source.retry, policies.retry;
-    Guard guard, Class, Stack<Guard>, added.guard.as_ref(), &policies.guard,
-        added.guard, policies.guard;
-    Admit admit, Class, Stack<Admit>, added.admit.as_ref(), &policies.admit,
-        added.admit, policies.admit;
+        policies.retry;
+    Guard guard, Class, Stack<Guard>, source.guard.as_ref(), &policies.guard,
+        policies.guard;
+    Admit admit, Class, Stack<Admit>, source.admit.as_ref(), &policies.admit,
+        policies.admit;
 }
 
 impl PolicyKey {
@@ -243,7 +234,7 @@ impl SourceModel<'_> {
 
     /// Returns whether the source itself has `key` in the file.
     pub fn sets(&self, key: PolicyKey) -> bool {
-        key.is_set_by(self.written(), self.added())
+        key.is_set_by(self)
     }
 
     fn origin(&self, key: PolicyKey) -> Option<usize> {
@@ -252,33 +243,13 @@ impl SourceModel<'_> {
 }
 
 impl Model<'_> {
-    getters! {
-        Policies from default_policies;
-        copied {}
-        borrowed {
-            place: &PlacePolicy,
-            predict: &PredictPolicy,
-            detect: &Option<Detect>,
-            detector: &Option<DetectPolicy>,
-            heal: &Stack<Heal>,
-            standby: &Option<StandbyPolicy>,
-        }
-        resolved { binding, queue, balance, queue_limit, client, retry, guard, admit }
-    }
-
     /// Returns the settings of the clients, with the timeout of [`Self::timeout`].
     pub fn client(&self) -> Option<Client> {
-        let mut client = self.default_policies().client;
+        let mut client = self.policies.client;
         if let Some(timeout) = self.timeout().overriding() {
             client.get_or_insert_default().timeout = *timeout;
         }
         client
-    }
-
-    /// Returns the section `policies`, which inputs such as `set_queue` change. Sources may
-    /// override it, so it does not describe the run.
-    pub fn default_policies(&self) -> &Policies {
-        &self.written_scenario().policies
     }
 
     /// Returns the main policy of each family, as [`Self::queue`] does for one.
@@ -292,7 +263,7 @@ impl Model<'_> {
             retry: self.retry().value.clone(),
             guard: self.guard().value.clone(),
             admit: self.admit().value.clone(),
-            ..self.default_policies().clone()
+            ..self.policies.clone()
         }
     }
 

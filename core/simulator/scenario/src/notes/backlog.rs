@@ -5,7 +5,7 @@
 //! because the hit ratio is known only after the run.
 
 use super::{Context, Note};
-use crate::{Arrivals, Input, RateTable, ScaleMetric, ServiceSpec, TierSetup};
+use crate::{Input, RateTable, ScaleMetric, ServiceSpec, TierSetup};
 use switchyard_text::message;
 
 pub(super) fn notes(cx: &Context, notes: &mut Vec<Note>) {
@@ -26,7 +26,7 @@ pub(super) fn notes(cx: &Context, notes: &mut Vec<Note>) {
 /// Returns the cores that each tier's requests would keep busy, at the arrival rates `rate_of`.
 fn offered_loads(cx: &Context, rate_of: fn(&Context, usize) -> Option<f64>) -> Vec<f64> {
     let mut rates: Vec<f64> = cx.sources().map(|index| rate_of(cx, index).unwrap_or(0.0)).collect();
-    for (caller, callee, probability) in cx.graph.flows(cx.additions) {
+    for (caller, callee, probability) in cx.graph.flows(cx.scenario) {
         rates[callee] += rates[caller] * probability.unwrap_or(0.0);
     }
     let mut loads = vec![0.0; cx.tiers.tiers.len()];
@@ -39,17 +39,17 @@ fn offered_loads(cx: &Context, rate_of: fn(&Context, usize) -> Option<f64>) -> V
 }
 
 fn peak_rate(cx: &Context, index: usize) -> Option<f64> {
-    let peak = cx.additions.source(index).arrivals.as_ref().map(RateTable::peak_rate);
-    peak.or(cx.scenario.workload[index].arrivals.as_ref().map(Arrivals::mean_rate))
+    let source = &cx.scenario.workload[index];
+    source.rate_table().map(RateTable::peak_rate).or(source.mean_rate(cx.scenario.until))
 }
 
 /// Returns the rate that the source at `index` keeps until the end of the run.
 fn lasting_rate(cx: &Context, index: usize) -> Option<f64> {
     let source = &cx.scenario.workload[index];
-    match &cx.additions.source(index).arrivals {
+    match source.rate_table() {
         _ if source.limit.is_some() || source.end.is_some() => None,
         Some(table) => table.rows.last().map(|row| row.rate),
-        None => source.arrivals.as_ref().map(Arrivals::mean_rate),
+        None => source.mean_rate(cx.scenario.until),
     }
 }
 
@@ -81,7 +81,7 @@ fn sheds_load(cx: &Context, tier: &TierSetup) -> bool {
     tier.queue_limit.or(cx.policies.queue_limit).is_some()
         || cx.policies.client.is_some_and(|client| client.cancel || client.propagate)
         || cx.policy_uses.iter().any(|used| ["admit", "guard"].contains(&used.family))
-        || cx.additions.source(tier.sources[0].into()).patience.is_some()
+        || cx.scenario.workload[usize::from(tier.sources[0])].patience.is_some()
 }
 
 /// Returns a note if `load` exceeds the most cores that `tier` can have.

@@ -4,8 +4,8 @@
 use super::{Context, NO_TASKS_REASON, Note, OVERRIDDEN_REASON};
 use crate::model::PolicyKey;
 use crate::{
-    Action, ActionReader, Autoscale, Batch, EvictionDelay, Faults, Input, NodeSpec, Portion,
-    ServiceKind, ServiceSpec, Source, UpdateStrategy, elastic, is_default,
+    Autoscale, Batch, EvictionDelay, Faults, Input, NodeSpec, Portion, ServiceKind, ServiceSpec,
+    Source, UpdateStrategy, elastic, is_default,
 };
 use switchyard_policies::partition::Partitioner;
 use switchyard_policies::scale::expander::Expander;
@@ -39,9 +39,8 @@ pub(super) fn notes(cx: &Context, notes: &mut Vec<Note>) {
         note_batch(cx, &mut root.within("batch"), batch);
     }
 
-    let actions = ActionReader::new(scenario).with_caches(scenario, &cx.tiers);
     for (path, input) in &cx.steps {
-        note_step(cx, &mut root.within(&path.to_string()), actions.read(input));
+        note_step(cx, &mut root.within(&path.to_string()), input);
     }
     root.note_items("services", &scenario.services, note_service);
     root.note_items("nodes", &scenario.nodes, |section, spec| note_node(cx, section, spec));
@@ -85,23 +84,19 @@ fn note_general(cx: &Context, section: &mut Section) {
     }
 }
 
-fn note_step(cx: &Context, section: &mut Section, action: Action) {
-    match action {
-        Action::Plain(Input::SetClient(_)) if !cx.has_tasks => {
+fn note_step(cx: &Context, section: &mut Section, input: &Input) {
+    match input {
+        Input::SetClient(_) if !cx.has_tasks => {
             section.note_if("set_client", true, NO_TASKS_REASON)
         }
-        Action::Plain(Input::SetClient(client)) => section.note_if(
+        Input::SetClient(client) => section.note_if(
             "set_client.timeout",
             client.timeout.is_some() && cx.tiers.is_overridden(PolicyKey::Timeout),
             OVERRIDDEN_REASON,
         ),
-        Action::Plain(Input::SetErrors(_)) => {
-            section.note_if("set_errors", !cx.has_tasks, NO_TASKS_REASON)
-        }
-        Action::CancelRequests(_) if !cx.has_tasks => {
-            section.note_if("cancel", true, NO_TASKS_REASON)
-        }
-        Action::CancelRequests(_) => section.note_if(
+        Input::SetErrors(_) => section.note_if("set_errors", !cx.has_tasks, NO_TASKS_REASON),
+        Input::Cancel(_) if !cx.has_tasks => section.note_if("cancel", true, NO_TASKS_REASON),
+        Input::Cancel(_) => section.note_if(
             "cancel",
             !cx.has_clients,
             phrase!(
@@ -109,9 +104,7 @@ fn note_step(cx: &Context, section: &mut Section, action: Action) {
                 "没有设置 policies.client，也就没有等待应答的客户端"
             ),
         ),
-        Action::Plain(Input::AddNode(added)) => {
-            note_node(cx, &mut section.within("add_node"), added)
-        }
+        Input::AddNode(added) => note_node(cx, &mut section.within("add_node"), added),
         _ => {}
     }
 }
@@ -151,10 +144,10 @@ fn note_source(cx: &Context, section: &mut Section, source: &Source) {
 }
 
 fn note_warm_up(cx: &Context, root: &mut Section) {
-    let Context { scenario, additions, .. } = cx;
+    let Context { scenario, .. } = cx;
     root.note_if(
         "warm_up",
-        !additions.warm_up.is_zero()
+        !scenario.warm_up.is_zero()
             && !cx.has_tasks
             && !cx.has_detector
             && scenario.control.is_none()

@@ -4,15 +4,15 @@
 //! such as `fcfs` was asked for.
 
 use super::{Note, OVERRIDDEN_REASON};
-use crate::RunConfig;
+use crate::Scenario;
 use crate::model::{Model, PolicyKey};
 use switchyard_text::{Message, message};
 
 /// The maximum number of paths that a note lists.
 const PATHS_MAX: usize = 4;
 
-impl RunConfig {
-    /// Returns [`RunConfig::notes`] for a configuration to which the user has applied `overrides`.
+impl Scenario {
+    /// Returns [`Scenario::notes`] for a scenario to which the user has applied `overrides`.
     #[doc(hidden)]
     pub fn notes_after_overrides(&self, overrides: &[(&str, &str)]) -> Vec<Note> {
         let model = Model::new(self);

@@ -4,7 +4,7 @@
 use super::{Context, NO_TASKS_REASON, Note, OVERRIDDEN_REASON};
 use crate::model::PolicyKey;
 use crate::steps::StepPath;
-use crate::{AddedScenarioKeys, Binding, Input, Policies, Scenario};
+use crate::{Binding, Input, Policies, Scenario};
 use switchyard_base::policy::{Family, Param, ParamKind, Policy, Stack, Value};
 use switchyard_policies::internals::LevelDiscipline;
 use switchyard_text::{Message, Phrase, message, phrase};
@@ -172,8 +172,7 @@ fn unused_context_switch_reason(cx: &Context) -> Option<Phrase> {
 }
 
 pub(super) fn notes(cx: &Context, notes: &mut Vec<Note>) {
-    // The `additions` are the scenario keys added after the first release.
-    if !cx.additions.context_switch.is_zero() {
+    if !cx.scenario.context_switch.is_zero() {
         notes.extend(
             unused_context_switch_reason(cx)
                 .map(|cause| Note::no_effect("context_switch".to_owned(), cause)),
@@ -271,7 +270,6 @@ impl<'a> PolicyUse<'a> {
 
 pub(super) fn policy_uses<'a>(
     scenario: &'a Scenario,
-    additions: &'a AddedScenarioKeys,
     policies: &'a Policies,
     steps: &[(StepPath, &'a Input)],
 ) -> Vec<PolicyUse<'a>> {
@@ -288,7 +286,7 @@ pub(super) fn policy_uses<'a>(
     uses.extend(PolicyUse::from_stack("policies.heal", &policies.heal));
 
     for (index, source) in scenario.workload.iter().enumerate() {
-        let added = additions.source(index);
+        let added = &scenario.workload[index];
         let path = |family: &str| format!("workload.{index}.{family}");
         let first = uses.len();
         uses.extend(source.retry.as_ref().map(|policy| PolicyUse::new(&path("retry"), policy)));

@@ -13,7 +13,7 @@ pub(super) fn notes(cx: &Context, notes: &mut Vec<Note>) {
         note_queue(cx, &cx.policies.queue, None, notes);
     }
     for source in cx.sources() {
-        if let Some(queue) = &cx.additions.source(source).queue {
+        if let Some(queue) = &cx.scenario.workload[source].queue {
             note_queue(cx, queue, Some(source), notes);
         }
     }

@@ -84,7 +84,7 @@ pub(super) fn notes(cx: &Context, notes: &mut Vec<Note>) {
 fn scripts<'a>(cx: &Context<'a>) -> Vec<(String, Role, &'a Script)> {
     let mut entries: Vec<(String, Role, &Script)> = Vec::new();
     let scripts = cx.scenario.scripts_under(cx.policies, cx.steps.iter().copied());
-    for (path, role, script) in scripts.chain(cx.additions.scripts()) {
+    for (path, role, script) in scripts {
         if entries.len() < NOTES_MAX
             && !entries.iter().any(|(_, other_role, other)| {
                 *other_role == role && other.source() == script.source()

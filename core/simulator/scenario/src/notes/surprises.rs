@@ -2,7 +2,7 @@
 //! the way to get the expected behaviour.
 
 use super::{Context, Note};
-use crate::{Action, ActionReader, Binding, Input, OnCrash, ServiceTime, TierSetup};
+use crate::{Binding, Input, OnCrash, ServiceTime, TierSetup};
 use std::collections::BTreeSet;
 use switchyard_base::order::CollectOrdered;
 use switchyard_text::message;
@@ -16,14 +16,13 @@ pub(super) fn notes(cx: &Context, notes: &mut Vec<Note>) {
     notes.extend(undetected_crash(cx));
     notes.extend(separate_pools(cx));
     notes.extend(unqueued_async_call(cx));
-    notes.extend(ambiguous_flush(cx));
     let first_sources = cx.scenario.first_sources();
     for index in cx.sources() {
         let first = first_sources[cx.scenario.workload[index].class.as_str()];
         if index == first {
             notes.extend(concurrency(cx, index));
         }
-        if cx.additions.calls_origin(cx.scenario, index) == index {
+        if cx.scenario.calls_origin(index) == index {
             notes.extend(miss_of_read_through(cx, index));
         }
         notes.extend(unbounded_tail(cx, index));
@@ -54,25 +53,6 @@ fn note_global_limits(cx: &Context, notes: &mut Vec<Note>) {
             notes.push(Note::surprise(&limit.path, reason));
         }
     }
-}
-
-/// Returns a note if a step that flushes a cache could also mean to cancel a class.
-fn ambiguous_flush(cx: &Context) -> Option<Note> {
-    let literal = ActionReader::new(cx.scenario);
-    let actions = literal.clone().with_caches(cx.scenario, &cx.tiers);
-    for (path, input) in &cx.steps {
-        if let Action::FlushCache(target) = actions.read(input)
-            && let Action::CancelRequests(class) = literal.read(input)
-        {
-            let reason = message!(
-                "this step flushes {target:?}, which can also be written cancel: {class}; to \
-                 cancel the class {class:?}, give it another name",
-                "这一步清空“{target}”的缓存，它也可以写作 cancel: {class}；如果要取消类别“{class}”的请求，请给该类别改名"
-            );
-            return Some(Note::surprise(&path.to_string(), reason));
-        }
-    }
-    None
 }
 
 /// Returns a note if a random balancer, which suggests independent servers, meets a queue limit.
@@ -215,7 +195,7 @@ fn concurrency(cx: &Context, index: usize) -> Option<Note> {
 /// Returns a note if a call waits for the miss of a cache that fetches missing keys itself.
 fn miss_of_read_through(cx: &Context, index: usize) -> Option<Note> {
     let calls = cx.graph.stages[index].concat();
-    let written = cx.additions.calls(cx.scenario, index);
+    let written = cx.scenario.calls_of(index);
     let never_misses = |position: usize| {
         // A read-through cache passes on the miss of a cache that it asks in turn.
         let fetches = &cx.graph.stages[calls[position].callee];
@@ -234,7 +214,7 @@ fn miss_of_read_through(cx: &Context, index: usize) -> Option<Note> {
 
 fn unbounded_tail(cx: &Context, index: usize) -> Option<Note> {
     let ratio =
-        cx.additions.source(index).service.as_ref().and_then(ServiceTime::unbounded_tail_ratio);
+        cx.scenario.workload[index].service.as_ref().and_then(ServiceTime::unbounded_tail_ratio);
     let ratio = ratio.filter(|ratio| *ratio >= SURPRISING_TAIL_RATIO)? as u64;
     let reason = message!(
         "the tail has no bound, and 1 task in a million takes over {ratio} times the highest \

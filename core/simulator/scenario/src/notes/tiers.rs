@@ -20,7 +20,7 @@ pub(super) fn notes(cx: &Context, notes: &mut Vec<Note>) {
         let section = &mut root.within(&format!("workload.{index}"));
         note_source(cx, section, index);
         note_holding(cx, section, index);
-        if cx.additions.calls_origin(cx.scenario, index) == index {
+        if cx.scenario.calls_origin(index) == index {
             note_calls(cx, section, index);
         }
     }
@@ -38,7 +38,7 @@ fn has_arrivals(source: &Source) -> bool {
 
 fn note_source(cx: &Context, section: &mut Section, index: usize) {
     let source = &cx.scenario.workload[index];
-    let added = cx.additions.source(index);
+    let added = &cx.scenario.workload[index];
     section.note_if(
         "service",
         !has_arrivals(source) && cx.graph.depths[index] == 0,
@@ -118,7 +118,7 @@ fn note_placed_on(cx: &Context, section: &mut Section, index: usize) {
 }
 
 fn note_holding(cx: &Context, section: &mut Section, index: usize) {
-    if !cx.additions.source(index).holds_worker {
+    if !cx.scenario.workload[index].holds_worker {
         return;
     }
     let tier = cx.tiers.of_source(index);
@@ -147,7 +147,7 @@ fn note_holding(cx: &Context, section: &mut Section, index: usize) {
 }
 
 fn note_calls(cx: &Context, section: &mut Section, index: usize) {
-    let written = &cx.additions.source(index).calls;
+    let written = cx.scenario.workload[index].listed_calls();
     for stage in &cx.graph.stages[index] {
         for call in stage {
             let mut section = section.within(&format!("calls.{}", call.position));
@@ -210,7 +210,7 @@ fn note_caches(cx: &Context, root: &mut Section) {
     for index in
         cx.sources().filter(|index| first_sources[workload[*index].class.as_str()] == *index)
     {
-        let Some(cache) = cx.additions.source(index).cache else { continue };
+        let Some(cache) = cx.scenario.workload[index].cache else { continue };
         let mut section = root.within(&format!("workload.{index}"));
         section.note_if(
             "cache",

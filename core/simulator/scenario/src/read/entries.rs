@@ -3,8 +3,8 @@
 //! A number is always a position. Any other text is a name: the `class` of a source or a call, the
 //! `service` of an autoscaler, and the `name` of everything else.
 
+use crate::DEFAULT_CLASS;
 use crate::check::LISTED_NAMES_MAX;
-use crate::default_class;
 use switchyard_base::hint::{spelling_hint, truncate_for_message};
 use switchyard_base::yaml::{Node, Value};
 use switchyard_text::localise;
@@ -52,7 +52,7 @@ fn named_entries(items: &[Node], list_path: &str) -> Vec<NamedEntry> {
     let mut node_count = 0_u64;
     for (index, item) in items.iter().enumerate() {
         let name = match list_path {
-            "workload." => text_at(item, "class").or_else(|| Some(default_class())),
+            "workload." => text_at(item, "class").or_else(|| Some(DEFAULT_CLASS.to_owned())),
             "autoscale.services." => text_at(item, "service"),
             "nodes." => {
                 node_count = node_count.saturating_add(count_of(item));

@@ -4,7 +4,7 @@
 //! stays. Faults that overlap in time stay on different replicas.
 
 use super::NodeGroup;
-use crate::{Input, Intervention, NodeSpec, Scenario};
+use crate::{Input, NodeSpec, Scenario};
 use std::collections::BTreeMap;
 use std::ops::{Range, RangeInclusive};
 use switchyard_base::clock::Time;
@@ -108,17 +108,9 @@ impl Scenario {
 impl Input {
     /// Calls `edit` with each name in the input that may be that of a worker.
     fn edit_node_names(&mut self, edit: &mut dyn FnMut(&mut String)) {
-        if let Some(Intervention::MendLink(first, second)) = self.intervention() {
-            let mut ends = [first.to_owned(), second.to_owned()];
-            for end in &mut ends {
-                edit(end);
-            }
-            *self = Intervention::MendLink(&ends[0], &ends[1]).into();
-            return;
-        }
-
         let names = match self {
             Self::Partition(sides) => sides.iter_mut().flatten().collect(),
+            Self::MendLink(first, second) => vec![first, second],
             Self::Cut(link) => vec![&mut link.from, &mut link.to],
             Self::Impair(link) => vec![&mut link.from, &mut link.to],
             input => input.selector_mut(&|_| true).into_iter().collect(),

@@ -1,7 +1,6 @@
 //! Rolling update strategies and disruption budgets.
 
 use crate::Match;
-use crate::config::scale_up::PERCENT_MAX;
 use serde::de::{self, Deserialize, Deserializer, Visitor};
 use serde::ser::{Serialize, Serializer};
 use std::collections::BTreeMap;
@@ -13,8 +12,8 @@ use switchyard_text::{localise, message, phrase};
 pub enum Portion {
     /// Absolute number.
     Count(u16),
-    /// Percentage, from 0 to 100; in a scale-up policy, to 255.
-    Percent(u8),
+    /// Percentage, from 0 to 100; in a scale-up policy, to 1,000,000.
+    Percent(u32),
 }
 
 /// Rolling update strategy. To recreate all containers at once, set `surge: 0` and
@@ -48,6 +47,9 @@ pub struct Budget {
     #[serde(skip_serializing_if = "Option::is_none")]
     pub labels: Option<Match>,
 }
+
+/// The largest percentage of a scale-up policy. It takes 1 replica to more than a run can have.
+pub(crate) const PERCENT_MAX: u32 = 1_000_000;
 
 impl Default for UpdateStrategy {
     fn default() -> Self {
@@ -89,7 +91,7 @@ impl Portion {
     pub fn resolve_ceil(self, total: u16) -> u16 {
         match self {
             Self::Count(count) => count,
-            Self::Percent(percent) => (u32::from(percent) * u32::from(total)).div_ceil(100) as u16,
+            Self::Percent(percent) => (u64::from(percent) * u64::from(total)).div_ceil(100) as u16,
         }
     }
 
@@ -98,7 +100,7 @@ impl Portion {
     pub fn resolve_floor(self, total: u16) -> u16 {
         match self {
             Self::Count(count) => count,
-            Self::Percent(percent) => (u32::from(percent) * u32::from(total) / 100) as u16,
+            Self::Percent(percent) => (u64::from(percent) * u64::from(total) / 100) as u16,
         }
     }
 
@@ -137,13 +139,13 @@ impl Portion {
     pub(crate) fn deserialize_change<'de, D: Deserializer<'de>>(
         deserializer: D,
     ) -> Result<Self, D::Error> {
-        deserializer.deserialize_any(PortionVisitor { max_percent: u8::MAX })
+        deserializer.deserialize_any(PortionVisitor { max_percent: PERCENT_MAX })
     }
 }
 
 struct PortionVisitor {
     /// The largest percentage.
-    max_percent: u8,
+    max_percent: u32,
 }
 
 impl Visitor<'_> for PortionVisitor {
@@ -169,9 +171,7 @@ impl Visitor<'_> for PortionVisitor {
         let percent = text.strip_suffix('%').and_then(|number| number.parse().ok());
         let max = self.max_percent;
         let error = || {
-            // Valid scale-up percentages above 255 never reach this visitor, because they are read
-            // into `Additions`, which holds the settings that `Scenario` cannot represent.
-            E::custom(if max == u8::MAX {
+            E::custom(if max == PERCENT_MAX {
                 localise!(
                     "{text:?} is not a valid change: expected a number, or at most {PERCENT_MAX}% \
                      up and 100% down",

@@ -10,7 +10,6 @@ mod reading;
 mod services;
 mod sources;
 mod tiers;
-mod workload;
 
 #[cfg(target_arch = "wasm32")]
 #[macro_use]

@@ -1,7 +1,7 @@
 //! Tests of the model of a run.
 
-use switchyard_scenario::RunConfig;
-use switchyard_scenario::model::{ArrivalProcess, Model, PolicyKey, ServiceModel};
+use switchyard_scenario::Scenario;
+use switchyard_scenario::model::{Model, PolicyKey};
 
 const SCENARIO: &str = "{version: 1, until: 9s, nodes: [{}], workload: [
   {class: web, arrivals: {table: [{at: 0s, rate: 2}]}, service: {samples: [1s, 3s]},
@@ -11,18 +11,9 @@ const SCENARIO: &str = "{version: 1, until: 9s, nodes: [{}], workload: [
   {class: write, tier: read, service: 1s, queue: lifo, balance: random}]}";
 
 #[test]
-fn a_source_has_no_stand_ins() {
-    let config = RunConfig::parse(SCENARIO).unwrap();
-    let model = Model::new(&config);
-    assert!(matches!(model.source(0).arrivals(), Some(ArrivalProcess::Table(_))));
-    assert!(matches!(model.source(0).service(), Some(ServiceModel::Extended(_))));
-    assert_eq!(model.source(0).calls().len(), 2);
-}
-
-#[test]
 fn a_policy_has_the_path_that_sets_it() {
-    let config = RunConfig::parse(SCENARIO).unwrap();
-    let model = Model::new(&config);
+    let scenario = Scenario::parse(SCENARIO).unwrap();
+    let model = Model::new(&scenario);
     assert_eq!(model.queue().path(), "policies.queue");
     assert_eq!(model.source(1).admit().path(), "workload.0.admit");
     assert_eq!(model.source(1).timeout().path(), "workload.0.timeout");

@@ -1,11 +1,11 @@
 //! Tests of the notes on update strategies, node pools and the queues of batch jobs.
 
-use switchyard_scenario::RunConfig;
+use switchyard_scenario::Scenario;
 
 /// Returns the path that each note begins with, for a scenario with the top-level `keys`.
 fn noted_paths(keys: &str) -> Vec<String> {
     let text = format!("{{version: 1, until: 1m, nodes: [{{}}], {keys}}}");
-    let notes = RunConfig::parse(&text).unwrap_or_else(|error| panic!("{error}\n{text}")).notes();
+    let notes = Scenario::parse(&text).unwrap_or_else(|error| panic!("{error}\n{text}")).notes();
     notes.iter().map(|note| note.to_string().split(':').next().unwrap().to_owned()).collect()
 }
 

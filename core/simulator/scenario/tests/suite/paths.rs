@@ -1,6 +1,6 @@
 //! Tests of names in the paths of overrides, and of the hints for an unknown metric.
 
-use switchyard_scenario::RunConfig;
+use switchyard_scenario::Scenario;
 
 const SHOP: &str = "
 version: 1
@@ -21,10 +21,10 @@ workload:
 
 /// Applies an override both to the text of [`SHOP`], as `--set` does, and to its configuration, as
 /// a race does.
-fn shop_with(path: &str, value: &str) -> Result<RunConfig, String> {
-    let from_text = RunConfig::parse_with(SHOP, &[(path, value)]);
-    let from_config = RunConfig::parse(SHOP).unwrap().into_overridden(&[(path, value)]);
-    assert_eq!(from_text, from_config, "{path}");
+fn shop_with(path: &str, value: &str) -> Result<Scenario, String> {
+    let from_text = Scenario::parse_with(SHOP, &[(path, value)]);
+    let from_scenario = Scenario::parse(SHOP).unwrap().into_overridden(&[(path, value)]);
+    assert_eq!(from_text, from_scenario, "{path}");
     from_text.map_err(|error| error.to_string())
 }
 
@@ -44,9 +44,9 @@ fn a_name_means_the_position_of_its_entry() {
         ("services.mailer.replicas", "services.1.replicas", "2"),
         ("autoscale.services.mailer.max", "autoscale.services.0.max", "9"),
     ] {
-        let config = shop_with(named, value).unwrap();
-        assert_eq!(config, shop_with(positional, value).unwrap(), "{named}");
-        assert_ne!(config, RunConfig::parse(SHOP).unwrap(), "{named}");
+        let scenario = shop_with(named, value).unwrap();
+        assert_eq!(scenario, shop_with(positional, value).unwrap(), "{named}");
+        assert_ne!(scenario, Scenario::parse(SHOP).unwrap(), "{named}");
     }
 }
 
@@ -87,7 +87,7 @@ fn an_invalid_value_is_reported_under_the_name_that_the_user_wrote() {
 
 #[test]
 fn an_unknown_metric_gets_suggestions_that_are_valid() {
-    let scenario = RunConfig::parse(SHOP).unwrap().scenario;
+    let scenario = Scenario::parse(SHOP).unwrap();
     for (name, expected) in [
         ("error_rate", "clients.success, layers.web.error_rate"),
         ("requests.error_rate", "layers.web.error_rate"),
@@ -109,7 +109,7 @@ fn an_unknown_metric_gets_suggestions_that_are_valid() {
 
 #[test]
 fn a_list_of_metrics_says_whether_it_is_cut() {
-    let scenario = RunConfig::parse(SHOP).unwrap().scenario;
+    let scenario = Scenario::parse(SHOP).unwrap();
     let cut = scenario.check_metric_name("zebra").unwrap_err();
     assert!(cut.ends_with(", and more that `switchyard list metric` shows"), "{cut}");
     let whole = scenario.check_metric_name("bill.zebra").unwrap_err();

@@ -1,9 +1,9 @@
 //! Tests of parsing a scenario's workload sources and batch jobs: short forms, limits and errors.
 
-use switchyard_scenario::RunConfig;
+use switchyard_scenario::Scenario;
 
-fn parse(keys: &str) -> Result<RunConfig, String> {
-    RunConfig::parse(&format!("{{version: 1, until: 1m, nodes: [{{}}], {keys}}}"))
+fn parse(keys: &str) -> Result<Scenario, String> {
+    Scenario::parse(&format!("{{version: 1, until: 1m, nodes: [{{}}], {keys}}}"))
         .map_err(|error| error.to_string())
 }
 
@@ -47,7 +47,7 @@ fn each_of_2000_batch_jobs_may_have_its_own_task_class() {
             .collect();
         parse(&format!("policies: {{binding: late}}, batch: {{jobs: [{}]}}", jobs.join(", ")))
     };
-    assert_eq!(with_stages("{tasks: 1, service: 1s}").unwrap().scenario.classes().len(), 2_000);
+    assert_eq!(with_stages("{tasks: 1, service: 1s}").unwrap().classes().len(), 2_000);
     let error =
         with_stages("{name: map#, tasks: 1, service: 1s}, {name: reduce#, tasks: 1, service: 1s}")
             .unwrap_err();

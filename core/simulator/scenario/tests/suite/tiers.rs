@@ -1,9 +1,7 @@
 //! Tests of reading, writing and checking the keys of tiers, and of their notes.
 
 use switchyard_scenario::model::Model;
-use switchyard_scenario::{
-    Arrivals, Binding, CallGraph, RunConfig, ScenarioError, Selector, Tiers, from_text, to_yaml,
-};
+use switchyard_scenario::{Binding, CallGraph, Scenario, ScenarioError, Selector, Tiers};
 use switchyard_text::{Language, with_language};
 
 const SHOP: &str = "
@@ -36,11 +34,11 @@ script: [{at: 9s, flush: cache}]
 
 /// Reads [`SHOP`] with overrides of the form `path=value; path=value`. A path that begins with a
 /// digit is within `workload`.
-fn shop_with(overrides: &str) -> Result<RunConfig, ScenarioError> {
+fn shop_with(overrides: &str) -> Result<Scenario, ScenarioError> {
     let pairs = overrides.split_terminator("; ").map(|pair| pair.split_once('=').unwrap());
     let pairs: Vec<_> = pairs.map(|(path, value)| (full_path(path), value)).collect();
     let pairs: Vec<_> = pairs.iter().map(|(path, value)| (path.as_str(), *value)).collect();
-    RunConfig::parse_with(SHOP, &pairs)
+    Scenario::parse_with(SHOP, &pairs)
 }
 
 fn full_path(path: &str) -> String {
@@ -48,23 +46,23 @@ fn full_path(path: &str) -> String {
 }
 
 fn tiers_with(overrides: &str) -> Tiers {
-    let config = shop_with(overrides).unwrap();
-    Tiers::new(&config.scenario, &config.additions).unwrap()
+    let scenario = shop_with(overrides).unwrap();
+    Tiers::new(&scenario).unwrap()
 }
 
 #[test]
 fn every_key_is_written_back() {
-    let config = shop_with("").unwrap();
-    let written = config.to_yaml();
+    let scenario = shop_with("").unwrap();
+    let written = scenario.to_yaml();
     assert!(written.contains("flush: cache"), "{written}");
-    assert_eq!(RunConfig::parse(&written), Ok(config));
+    assert_eq!(Scenario::parse(&written), Ok(scenario));
 }
 
 #[test]
 fn the_released_field_has_the_mean_rate_of_a_table_over_the_run() {
     for (until, mean) in [("30s", 10.0), ("60s", 15.0)] {
-        let config = shop_with("").unwrap().into_overridden(&[("until", until)]).unwrap();
-        let rate = config.scenario.workload[0].arrivals.as_ref().map(Arrivals::mean_rate).unwrap();
+        let scenario = shop_with("").unwrap().into_overridden(&[("until", until)]).unwrap();
+        let rate = scenario.workload[0].mean_rate(scenario.until).unwrap();
         assert!((rate - mean).abs() < 1e-9, "{until}: {rate}");
     }
 }
@@ -78,8 +76,8 @@ fn an_override_reaches_a_call_that_is_written_as_a_name() {
 #[test]
 fn on_miss_refers_to_the_latest_synchronous_call_to_the_cache() {
     let calls = "0.calls=[cache, cache, {class: cache, async: true}, {class: db, on_miss: cache}]";
-    let config = shop_with(calls).unwrap();
-    let graph = CallGraph::new(&config.scenario, &config.additions).unwrap();
+    let scenario = shop_with(calls).unwrap();
+    let graph = CallGraph::new(&scenario).unwrap();
     assert_eq!(graph.stages[0][3][0].on_miss, Some(1));
 }
 
@@ -108,14 +106,14 @@ fn a_further_source_takes_the_keys_of_its_class() {
 #[test]
 fn a_further_source_takes_calls_timeout_and_retry_unless_it_sets_its_own() {
     let second = "0.timeout=1s; 0.retry=fixed; 4.tier=null; 4.class=web";
-    let config = shop_with(&format!("{second}; 4.calls=null")).unwrap();
-    let model = Model::new(&config);
+    let scenario = shop_with(&format!("{second}; 4.calls=null")).unwrap();
+    let model = Model::new(&scenario);
     assert_eq!(model.source(4).calls().len(), 3);
     assert_eq!(model.source(4).timeout().path(), "workload.0.timeout");
     assert_eq!(model.source(4).retry().path(), "workload.0.retry");
 
-    let config = shop_with(&format!("{second}; 4.timeout=2s; 4.retry=none")).unwrap();
-    let model = Model::new(&config);
+    let scenario = shop_with(&format!("{second}; 4.timeout=2s; 4.retry=none")).unwrap();
+    let model = Model::new(&scenario);
     assert_eq!(model.source(4).calls().len(), 1);
     assert_eq!(model.source(4).timeout().path(), "workload.4.timeout");
     assert_eq!(model.source(4).retry().path(), "workload.4.retry");
@@ -127,8 +125,8 @@ fn a_further_source_takes_the_routing_keys_unless_it_sets_its_own() {
     for (own, count, key) in
         [("", Some(100), None), ("4.keys.count=7", Some(7), None), ("4.key=k", None, Some("k"))]
     {
-        let config = shop_with(&format!("{second}; {own}")).unwrap();
-        let model = Model::new(&config);
+        let scenario = shop_with(&format!("{second}; {own}")).unwrap();
+        let model = Model::new(&scenario);
         assert_eq!(model.source(4).keys().as_ref().map(|keys| keys.count), count, "{own}");
         assert_eq!(model.source(4).declared_attributes().key, key, "{own}");
     }
@@ -137,14 +135,11 @@ fn a_further_source_takes_the_routing_keys_unless_it_sets_its_own() {
 #[test]
 fn an_empty_list_declines_the_calls_or_the_nodes_of_the_class() {
     let read = shop_with("4.tier=null; 4.class=web; 4.calls=[]; 4.nodes=[]").unwrap();
-    let written = RunConfig::parse(&read.to_yaml()).unwrap();
+    let written = Scenario::parse(&read.to_yaml()).unwrap();
     let overridden = read.clone().into_overridden(&[("seed", "2")]).unwrap();
-    // A link holds the additions apart from the scenario.
-    let additions = from_text(&to_yaml(&read.additions)).unwrap();
-    let linked = RunConfig::new(read.scenario.clone(), additions);
 
-    for config in [read, written, overridden, linked] {
-        let model = Model::new(&config);
+    for scenario in [read, written, overridden] {
+        let model = Model::new(&scenario);
         assert_eq!(model.source(4).calls(), []);
         assert!(!model.source(4).has_calls());
         assert!(model.source(4).tier().nodes.is_empty());
@@ -155,8 +150,9 @@ fn an_empty_list_declines_the_calls_or_the_nodes_of_the_class() {
 #[test]
 fn sources_of_the_default_class_inherit_nothing_but_the_keys_of_their_tier() {
     let first = "0.class=tasks; 0.timeout=1s; 0.retry=fixed";
-    let config = shop_with(&format!("{first}; 4.tier=null; 4.class=tasks; 4.calls=null")).unwrap();
-    let model = Model::new(&config);
+    let scenario =
+        shop_with(&format!("{first}; 4.tier=null; 4.class=tasks; 4.calls=null")).unwrap();
+    let model = Model::new(&scenario);
     let second = model.source(4);
     assert_eq!(second.calls(), []);
     assert!(second.tier().nodes.is_empty());
@@ -281,7 +277,7 @@ fn a_crash_of_the_only_replica_gets_no_note_about_a_detector() {
 fn the_node_index_agrees_with_matching_each_node() {
     let nodes = "[{name: web, region: eu, labels: {zone: a}}, {name: db, region: eu},
         {name: far, region: us, labels: {topology.kubernetes.io/zone: a, region: eu}}]";
-    let scenario = RunConfig::parse(&format!("{{version: 1, nodes: {nodes}}}")).unwrap().scenario;
+    let scenario = Scenario::parse(&format!("{{version: 1, nodes: {nodes}}}")).unwrap();
     let index = scenario.node_index();
     let names = scenario.node_names();
     for text in
@@ -309,7 +305,7 @@ fn a_step_gets_a_note_if_every_source_overrides_its_policy() {
                 "version: 1\nuntil: 5s\nnodes: [{{}}]\nscript: [{{at: 1s, {step}}}]\n\
                  workload: [{{arrivals: {{poisson: {{rate: 9}}}}, service: 10ms, {key}}}]"
             );
-            RunConfig::parse(&text).unwrap().notes().iter().map(ToString::to_string).collect()
+            Scenario::parse(&text).unwrap().notes().iter().map(ToString::to_string).collect()
         };
 
         let note = format!("script.0.{path}: has no effect, because every source sets its own");

@@ -61,8 +61,7 @@ impl PolicySlot for Predict {
 impl PolicySlot for Retry {
     const PATH: &'static str = "policies.retry";
     fn key_in(scenario: &Scenario) -> &'static str {
-        // This is the only family that a source can override without added keys.
-        Model::from_scenario(scenario).retry().value.as_ref().map_or("", Policy::key)
+        Model::new(scenario).retry().value.as_ref().map_or("", Policy::key)
     }
 }
 

@@ -131,7 +131,7 @@ impl<'a> CausalHistory<'a> {
         Self {
             trace: session.trace(),
             cuts: session.cut_log(),
-            script: session.model().script(),
+            script: &session.model().script,
             user_inputs: session.inputs(),
         }
     }

@@ -9,7 +9,7 @@
 use super::address::ExerciseAddress;
 use super::custom::{self, CUSTOM_KEY};
 use super::file::ExerciseFile;
-use super::rules::{Rules, parse_goals};
+use super::rules::parse_goals;
 use super::{
     BRIEFS, CODE_EXERCISES, CodeError, CodeExerciseRules, Design, DesignBrief, EXERCISES, Exercise,
     Grade, LEVELS, Level, RuleViolation, SeedResult, VerifiedSolution, completion_code, released,
@@ -20,7 +20,7 @@ use switchyard_base::clock::Time;
 use switchyard_base::hint;
 use switchyard_base::packing;
 use switchyard_base::program;
-use switchyard_scenario::{AddedScenarioKeys, RunConfig, Scenario, Step, override_pairs};
+use switchyard_scenario::{Scenario, Step, override_pairs};
 use switchyard_text::{localise, phrase};
 use switchyard_trace::predicate::Predicate;
 use switchyard_world::world::World;
@@ -41,14 +41,10 @@ pub struct Assignment {
     name: String,
     file: ExerciseFile,
     exercise: Exercise,
-    /// The scenario keys added after 0.1.0.
-    additions: AddedScenarioKeys,
     /// The possible answers to a multiple-choice question, as conditions on the run.
     choices: Vec<Predicate>,
     /// The rules of a code exercise, in which the student writes a policy as a script.
     coding: Option<CodeExerciseRules>,
-    /// The rules of a design brief, in which the student changes the system.
-    brief: Option<DesignBrief>,
     /// The turns and the ending, if the exercise is a level.
     level: Option<Level>,
     student: Option<String>,
@@ -68,50 +64,45 @@ impl Assignment {
         let (key, text) =
             tables.iter().copied().flatten().find(|(entry_key, _)| *entry_key == key)?;
         let file = ExerciseFile::parse(text).ok()?;
-        let Rules { exercise, additions, brief, .. } =
-            file.to_rules(key, builtin::scenarios()).ok()?;
+        let exercise = file.to_rules(key, builtin::scenarios()).ok()?;
         let level = Level::new(&file, &exercise.scenario).ok()?;
-        let mut assignment = Self { brief, level, ..Self::from_parts(exercise, additions, file) };
+        let mut assignment = Self { level, ..Self::from_parts(exercise, file) };
         // `write` is the role (kind of policy) of the script that the student must write.
         if let Some(role) = assignment.file.write
             && !program::is_small()
         {
             assignment.coding =
-                Some(CodeExerciseRules::new(role, &assignment.file, &assignment.config()).ok()?);
+                Some(CodeExerciseRules::new(role, &assignment.file, &assignment.scenario()).ok()?);
         }
         Some(assignment)
     }
 
-    /// Returns the built-in exercise that uses `config`, preferring a current version. The result
+    /// Returns the built-in exercise that uses `scenario`, preferring a current version. The result
     /// has no student.
-    pub fn from_config(config: &RunConfig) -> Option<Self> {
-        Self::released(released::find_run(&config.scenario, &config.additions)?)
+    pub fn from_scenario(scenario: &Scenario) -> Option<Self> {
+        Self::released(released::find_run(scenario)?)
     }
 
     /// Wraps any released version of a built-in exercise, with the texts of the current version and
     /// no student.
     pub fn released(mut exercise: Exercise) -> Option<Self> {
-        let Self { mut file, mut additions, mut brief, level, .. } = Self::builtin(exercise.key)?;
-        if let Some(rules) = released::find_version(exercise.key, exercise.version) {
-            exercise.scenario.seed = rules.exercise.scenario.seed;
-            file.student_seeds = rules.student_seeds;
-            additions = rules.additions;
-            brief = rules.brief;
+        let Self { mut file, level, .. } = Self::builtin(exercise.key)?;
+        if let Some(original) = released::find_version(exercise.key, exercise.version) {
+            file.student_seeds.clone_from(&original.student_seeds);
+            exercise = original;
         }
-        Some(Self { brief, level, ..Self::from_parts(exercise, additions, file) })
+        Some(Self { level, ..Self::from_parts(exercise, file) })
     }
 
-    fn from_parts(exercise: Exercise, additions: AddedScenarioKeys, file: ExerciseFile) -> Self {
+    fn from_parts(exercise: Exercise, file: ExerciseFile) -> Self {
         let name = completion_code::versioned_name(&exercise);
         let seed = exercise.scenario.seed;
         Self {
             name,
             file,
             exercise,
-            additions,
             choices: Vec::new(),
             coding: None,
-            brief: None,
             level: None,
             student: None,
             asks_for_id: None,
@@ -192,19 +183,18 @@ impl Assignment {
     /// Returns an error if `file` is invalid or exceeds a limit.
     pub fn new(mut file: ExerciseFile) -> Result<Self, String> {
         custom::normalize_and_check(&mut file)?;
-        let Rules { exercise, additions, brief, .. } =
-            file.to_rules(CUSTOM_KEY, builtin::scenarios())?;
-        let config = RunConfig::new(exercise.scenario.clone(), additions);
+        let exercise = file.to_rules(CUSTOM_KEY, builtin::scenarios())?;
+        let scenario = &exercise.scenario;
         let coding =
-            file.write.map(|role| CodeExerciseRules::new(role, &file, &config)).transpose()?;
+            file.write.map(|role| CodeExerciseRules::new(role, &file, &scenario)).transpose()?;
 
         let mut world =
-            crate::start::create_world(&config).map_err(|problem| problem.to_string())?;
+            crate::start::create_world(&scenario).map_err(|problem| problem.to_string())?;
         for change in &file.changes {
-            change.check(&config)?;
+            change.check(&scenario)?;
         }
         // The length of a brief's run depends on the design, so each check limits it.
-        if brief.is_none() {
+        if exercise.brief.is_none() {
             check_length(&mut world)?;
         }
         world.check_scripts().map_err(|problem| problem.to_string())?;
@@ -212,14 +202,7 @@ impl Assignment {
         let choices = parse_goals(&file.choices, &exercise.scenario)?;
         let level = Level::new(&file, &exercise.scenario)?;
         let name = custom::name(&file)?;
-        let assignment = Self {
-            name,
-            choices,
-            coding,
-            brief,
-            level,
-            ..Self::from_parts(exercise, config.additions, file)
-        };
+        let assignment = Self { name, choices, coding, level, ..Self::from_parts(exercise, file) };
         assignment.check_ending()?;
         if assignment.choices.is_empty() || assignment.correct_choice().is_some() {
             Ok(assignment)
@@ -235,8 +218,8 @@ impl Assignment {
     fn check_ending(&self) -> Result<(), String> {
         let Some(level) = &self.level else { return Ok(()) };
         let end = self.exercise.scenario.until.unwrap_or_default();
-        let config = level.with_repairs(self.with_rule()?.config(), end);
-        check_length(&mut crate::start::create_world(&config).map_err(|it| it.to_string())?)
+        let scenario = level.with_repairs(self.with_rule()?.exercise.scenario, end);
+        check_length(&mut crate::start::create_world(&scenario).map_err(|it| it.to_string())?)
     }
 
     /// Returns the turns and the ending, if this is a level.
@@ -251,12 +234,10 @@ impl Assignment {
     #[doc(hidden)]
     pub fn with_rule(&self) -> Result<Self, String> {
         let sets = self.level.as_ref().map_or(&[][..], |level| &level.rule_overrides);
-        let config =
-            self.config().into_overridden(&override_pairs(sets)).map_err(|it| it.to_string())?;
+        let scenario = self.scenario().with(&override_pairs(sets)).map_err(|it| it.to_string())?;
 
         let mut assignment = self.clone();
-        assignment.exercise.scenario = config.scenario;
-        assignment.additions = config.additions;
+        assignment.exercise.scenario = scenario;
         Ok(assignment)
     }
 
@@ -270,14 +251,9 @@ impl Assignment {
         self.exercise.key == CUSTOM_KEY
     }
 
-    /// Returns the full run configuration: the scenario and the keys added after 0.1.0.
-    pub fn config(&self) -> RunConfig {
-        RunConfig::new(self.exercise.scenario.clone(), self.additions.clone())
-    }
-
-    /// Returns the scenario keys added after 0.1.0.
-    pub fn additions(&self) -> &AddedScenarioKeys {
-        &self.additions
+    /// Returns the scenario in which the exercise runs.
+    pub fn scenario(&self) -> &Scenario {
+        &self.exercise.scenario
     }
 
     /// Replays the scenario with `inputs` and returns their progress towards the goals.
@@ -285,11 +261,10 @@ impl Assignment {
     /// # Errors
     /// Returns an error if the exercise or its scenario does not allow the inputs.
     pub fn grade(&self, inputs: &[Step]) -> Result<Grade, RuleViolation> {
-        self.exercise.grade_with(&self.additions, inputs)
+        self.exercise.grade(inputs)
     }
 
-    /// Returns the exercise's rules. Their scenario lacks the keys added after 0.1.0: see
-    /// [`Assignment::config`] and [`Assignment::grade`].
+    /// Returns the exercise's rules.
     pub fn exercise(&self) -> &Exercise {
         &self.exercise
     }
@@ -301,7 +276,7 @@ impl Assignment {
 
     /// Returns the allowed changes, the budget and the goals, if this is a design brief.
     pub fn brief(&self) -> Option<&DesignBrief> {
-        self.brief.as_ref()
+        self.exercise.brief.as_ref()
     }
 
     /// Returns the parsed exercise file.
@@ -325,7 +300,7 @@ impl Assignment {
             return None;
         }
 
-        let mut session = Session::from_config(self.config()).ok()?;
+        let mut session = Session::new(self.scenario().clone()).ok()?;
         session.seek(self.file.at);
         match session.advance_until(
             session.until(),
@@ -354,7 +329,7 @@ impl Assignment {
             _ => None,
         };
         self.exercise.scenario.seed = seed.unwrap_or(self.seed);
-        if let Some(brief) = &mut self.brief {
+        if let Some(brief) = &mut self.exercise.brief {
             brief.set_first_seed(self.exercise.scenario.seed);
         }
         self
@@ -375,10 +350,10 @@ impl Assignment {
     /// Returns the rules for a run of `scenario`, if that is this exercise's scenario with its own
     /// or any student's seed. A design brief has no such rules, since no single run solves it.
     pub fn exercise_in(&self, scenario: &Scenario) -> Option<Exercise> {
-        if self.brief.is_some() {
+        if self.brief().is_some() {
             return None;
         }
-        super::adapt_to_run(self.exercise.clone(), &self.file.student_seeds, scenario)
+        super::adapt_to_run(self.exercise.clone(), scenario)
     }
 
     fn has_completion_codes(&self) -> bool {
@@ -392,15 +367,10 @@ impl Assignment {
     /// case it contains their grade. Inputs solve no code exercise or design brief, which return
     /// [`CodeError::Unknown`].
     pub fn completion_code(&self, inputs: &[Step]) -> Result<String, CodeError> {
-        if self.coding.is_some() || self.brief.is_some() {
+        if self.coding.is_some() {
             return Err(CodeError::Unknown(self.name.clone()));
         }
-        completion_code::make_code(
-            &self.name,
-            (&self.exercise, &self.additions),
-            self.student(),
-            inputs,
-        )
+        completion_code::make_code(&self.name, &self.exercise, self.student(), inputs)
     }
 
     /// Returns the completion code for `design`, given its `results` from [`DesignBrief::check`].
@@ -425,16 +395,10 @@ impl Assignment {
     /// Returns an error if the code does not prove a solution. The error is [`CodeError::Unknown`]
     /// if the code is for another exercise, or if this is a prediction or a code exercise.
     pub fn verify(&self, text: &str) -> Result<VerifiedSolution, CodeError> {
-        let rules = || Rules {
-            exercise: self.clone().for_student("").exercise,
-            additions: self.additions.clone(),
-            student_seeds: self.file.student_seeds.clone(),
-            brief: self.brief.clone(),
-        };
+        let rules = || self.clone().for_student("").exercise;
         let earlier_version = |name: &str| {
-            completion_code::find_exercise(name).filter(|Rules { exercise, .. }| {
-                !self.is_custom() && exercise.key == self.exercise.key
-            })
+            completion_code::find_exercise(name)
+                .filter(|exercise| !self.is_custom() && exercise.key == self.exercise.key)
         };
         completion_code::verify_among(text, |name| {
             if name == self.name {

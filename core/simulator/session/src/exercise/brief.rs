@@ -9,7 +9,7 @@ use super::file::{ExerciseFile, Test};
 use super::judge::TestVerdict;
 use super::seed_run::{SeedResult, SeedRun};
 use switchyard_base::program;
-use switchyard_scenario::{Bounds, Problem, RunConfig, Scenario};
+use switchyard_scenario::{Bounds, Problem, Scenario};
 use switchyard_text::localise;
 
 /// The key and YAML source of every built-in design brief, from easy to hard.
@@ -41,7 +41,7 @@ pub const BRIEFS: &[(&str, &str)] = &[
 #[derive(Clone, Debug)]
 pub struct DesignBrief {
     /// The starting design with the first seed. Invariant: `expect` holds exactly the goals.
-    start: RunConfig,
+    start: Scenario,
     changes: Vec<AllowedChange>,
     goals: Vec<Test>,
     budget: Option<f64>,
@@ -50,7 +50,7 @@ pub struct DesignBrief {
 
 impl DesignBrief {
     /// Reads the rules of a file with `changes`, and makes its goals the expectations of `start`.
-    pub(super) fn new(file: &ExerciseFile, start: &mut RunConfig) -> Result<Self, String> {
+    pub(super) fn new(file: &ExerciseFile, start: &mut Scenario) -> Result<Self, String> {
         program::never_in_small("design briefs");
         let has_script_fields =
             file.write.is_some() || !file.start.is_empty() || !file.variants.is_empty();
@@ -70,15 +70,14 @@ impl DesignBrief {
             return Err(localise!("the budget must be above 0 cores", "预算必须大于 0 核"));
         }
 
-        start.scenario.expect.clear();
+        start.expect.clear();
         for test in &file.tests {
-            start.scenario.expect.insert(test.metric.clone(), test.checked_bounds()?);
+            start.expect.insert(test.metric.clone(), test.checked_bounds()?);
         }
         let is_repeated = |(index, change): (usize, &AllowedChange)| {
             file.changes[..index].iter().any(|earlier| earlier.path == change.path)
         };
-        if start.scenario.expect.len() < file.tests.len()
-            || file.changes.iter().enumerate().any(is_repeated)
+        if start.expect.len() < file.tests.len() || file.changes.iter().enumerate().any(is_repeated)
         {
             return Err(localise!(
                 "a design brief names each metric and each path only once",
@@ -97,7 +96,7 @@ impl DesignBrief {
     }
 
     pub(super) fn set_first_seed(&mut self, seed: u64) {
-        self.start.scenario.seed = seed;
+        self.start.seed = seed;
     }
 
     /// Returns the settings that a design may change.
@@ -117,7 +116,7 @@ impl DesignBrief {
 
     /// Returns the seeds with which a design must pass. They are consecutive.
     pub fn seeds(&self) -> Vec<u64> {
-        super::consecutive_seeds(self.start.scenario.seed, self.seed_count)
+        super::consecutive_seeds(self.start.seed, self.seed_count)
     }
 
     /// Returns the run of `design` with `seed`, whose expectations are the goals. The design may be
@@ -126,11 +125,11 @@ impl DesignBrief {
     /// # Errors
     /// Returns an error if the brief does not allow a change, the system is invalid, or it lacks a
     /// replica that a fault hits.
-    pub fn config(&self, design: &Design, seed: u64) -> Result<RunConfig, Problem> {
+    pub fn scenario(&self, design: &Design, seed: u64) -> Result<Scenario, Problem> {
         program::never_in_small("design briefs");
-        let mut config = design.apply(&self.start, &self.changes)?;
-        config.scenario.seed = seed;
-        Ok(config)
+        let mut scenario = design.apply(&self.start, &self.changes)?;
+        scenario.seed = seed;
+        Ok(scenario)
     }
 
     /// Returns the cores of all nodes of `scenario`, with each node pool at its maximum size.
@@ -163,9 +162,9 @@ impl DesignBrief {
     /// # Errors
     /// Returns the errors of [`Self::config`], [`Self::check_budget`] and [`SeedRun::advance`].
     pub fn check_seed(&self, design: &Design, seed: u64) -> Result<SeedResult, Problem> {
-        let config = self.config(design, seed)?;
-        self.check_budget(&config.scenario)?;
-        SeedRun::new(&config)?.finish()
+        let scenario = self.scenario(design, seed)?;
+        self.check_budget(&scenario)?;
+        SeedRun::new(&scenario)?.finish()
     }
 
     /// Runs `design` with each of the brief's seeds.

@@ -14,7 +14,7 @@ use super::judge::{Judge, TestVerdict};
 use super::turn_waits;
 use switchyard_policies::script::{Role, Script};
 use switchyard_scenario::model::{Model, PolicyKey};
-use switchyard_scenario::{Bounds, Note, Policies, RunConfig, Scenario};
+use switchyard_scenario::{Bounds, Note, Policies, Scenario};
 use switchyard_text::{localise, phrase};
 
 /// The value of a test's `reference` that selects the scenario's own policy.
@@ -50,15 +50,19 @@ pub struct CodeExerciseRules {
 /// One variant of the exercise's scenario.
 #[derive(Clone, Debug)]
 pub(super) struct Variant {
-    /// The configuration with the scenario's own policy.
-    pub baseline: RunConfig,
-    /// The configuration with each test's reference policy, or `None` for a test without one.
-    pub references: Vec<Option<RunConfig>>,
+    /// The scenario with the scenario's own policy.
+    pub baseline: Scenario,
+    /// The scenario with each test's reference policy, or `None` for a test without one.
+    pub references: Vec<Option<Scenario>>,
 }
 
 impl CodeExerciseRules {
     /// Checks the rules of a file that asks for a script in `role`. Nothing is run or compiled.
-    pub(super) fn new(role: Role, file: &ExerciseFile, config: &RunConfig) -> Result<Self, String> {
+    pub(super) fn new(
+        role: Role,
+        file: &ExerciseFile,
+        scenario: &Scenario,
+    ) -> Result<Self, String> {
         if file.has_input_fields() || file.tests.is_empty() || file.start.trim().is_empty() {
             return Err(localise!(
                 "a code exercise has write, start and tests, and no goals, choices or inputs",
@@ -66,7 +70,7 @@ impl CodeExerciseRules {
             ));
         }
         let seeds = file.seed_count()?;
-        if !config.scenario.has_decisions_for(role) {
+        if !scenario.has_decisions_for(role) {
             let role = role.key();
             return Err(localise!(
                 "the scenario of the exercise never calls a {role} script",
@@ -90,10 +94,11 @@ impl CodeExerciseRules {
                 "an exercise needs a scenario with until, and overrides of the form path=value",
                 "练习要有结束时间，并以 path=value 的形式替换值"
             ))? {
-                overrides if overrides.is_empty() => config.clone(),
-                overrides => {
-                    config.clone().into_overridden(&overrides).map_err(|error| error.to_string())?
-                }
+                overrides if overrides.is_empty() => scenario.clone(),
+                overrides => scenario
+                    .clone()
+                    .into_overridden(&overrides)
+                    .map_err(|error| error.to_string())?,
             };
             let references = file
                 .tests
@@ -122,7 +127,7 @@ impl CodeExerciseRules {
     }
 
     pub(super) fn variant(&self, seed: u64) -> &Variant {
-        &self.variants[(seed.wrapping_sub(self.variants[0].baseline.scenario.seed)
+        &self.variants[(seed.wrapping_sub(self.variants[0].baseline.seed)
             % self.variants.len() as u64) as usize]
     }
 
@@ -138,7 +143,7 @@ impl CodeExerciseRules {
 
     /// Returns the seeds that a student sees: consecutive numbers starting at the scenario's seed.
     pub fn seeds(&self) -> Vec<u64> {
-        self.seeds_from(self.variants[0].baseline.scenario.seed)
+        self.seeds_from(self.variants[0].baseline.seed)
     }
 
     /// Returns the exercise's number of consecutive seeds, starting at `first`.
@@ -148,24 +153,18 @@ impl CodeExerciseRules {
 
     /// Returns the scenario that runs `script` with `seed`.
     pub fn scenario(&self, script: &Script, seed: u64) -> Scenario {
-        Scenario { seed, ..self.variant(seed).baseline.scenario.clone() }
-            .with_script(self.role, script.clone())
-    }
-
-    /// Returns the configuration that runs `script` with `seed`, including the scenario keys added
-    /// after 0.1.0.
-    pub fn config(&self, script: &Script, seed: u64) -> RunConfig {
-        let mut config = self.variant(seed).baseline.with_scenario(self.scenario(script, seed));
-        let policies = config.scenario.policies.clone();
-        self.set_source_policies(&mut config, Some(&policies));
-        config
+        let mut scenario = self.variant(seed).baseline.with_script(self.role, script.clone());
+        scenario.seed = seed;
+        let policies = scenario.policies.clone();
+        self.set_source_policies(&mut scenario, Some(&policies));
+        scenario
     }
 
     /// Gives the [`replaced_sources`] their policy in `from`, or removes their own if it is `None`.
-    fn set_source_policies(&self, config: &mut RunConfig, from: Option<&Policies>) {
+    fn set_source_policies(&self, scenario: &mut Scenario, from: Option<&Policies>) {
         let Some(key) = PolicyKey::for_role(self.role) else { return };
-        for index in replaced_sources(config, self.role) {
-            key.set_in_source(config, index, from);
+        for index in replaced_sources(scenario, self.role) {
+            key.set_in_source(&mut scenario.workload[index], from);
         }
     }
 
@@ -175,10 +174,10 @@ impl CodeExerciseRules {
         let baseline = &self.variants[0].baseline;
         let baseline_notes = baseline.notes();
 
-        let mut config = self.config(script, baseline.scenario.seed);
+        let mut scenario = self.scenario(script, baseline.seed);
         // With its copies in the sources, the script at `path` would be noted as having no effect.
-        self.set_source_policies(&mut config, None);
-        let mut notes = config.notes();
+        self.set_source_policies(&mut scenario, None);
+        let mut notes = scenario.notes();
         notes.retain(|note| {
             (note.path == path || note.path.is_empty()) && !baseline_notes.contains(note)
         });
@@ -211,33 +210,31 @@ impl CodeExerciseRules {
 }
 
 /// Checks a test, and returns the scenario under its reference policy if it has one.
-fn check_test(test: &Test, role: Role, config: &RunConfig) -> Result<Option<RunConfig>, String> {
+fn check_test(test: &Test, role: Role, scenario: &Scenario) -> Result<Option<Scenario>, String> {
     let Test { metric, reference, .. } = test;
     test.checked_bounds()?;
     if metric != turn_waits::METRIC {
         let expect = [(metric.clone(), Bounds::exactly(1.0))].into();
-        Scenario { expect, ..config.scenario.clone() }
-            .check()
-            .map_err(|problem| problem.message)?;
+        Scenario { expect, ..scenario.clone() }.check().map_err(|problem| problem.message)?;
     }
 
     let Some(policy) = reference else { return Ok(None) };
     if policy.as_str() == Some(AS_IS) {
-        return Ok(Some(config.clone()));
+        return Ok(Some(scenario.clone()));
     }
 
     let mut paths = vec![format!("policies.{}", role.key())];
-    for index in replaced_sources(config, role) {
+    for index in replaced_sources(scenario, role) {
         paths.push(format!("workload.{index}.{}", role.key()));
     }
     let policy = policy.to_string();
     let overrides: Vec<_> = paths.iter().map(|path| (path.as_str(), policy.as_str())).collect();
-    config.clone().into_overridden(&overrides).map(Some).map_err(|error| error.to_string())
+    scenario.clone().into_overridden(&overrides).map(Some).map_err(|error| error.to_string())
 }
 
 /// Returns the indices of the sources whose own policy for `role` the exercise replaces.
-fn replaced_sources(config: &RunConfig, role: Role) -> Vec<usize> {
-    let model = Model::new(config);
+fn replaced_sources(scenario: &Scenario, role: Role) -> Vec<usize> {
+    let model = Model::new(scenario);
     let key = match PolicyKey::for_role(role) {
         Some(key) if key == PolicyKey::Retry || model.tiers().is_overridden(key) => key,
         _ => return Vec::new(),

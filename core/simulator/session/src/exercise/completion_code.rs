@@ -1,7 +1,6 @@
 //! Completion codes, which prove that an exercise was solved: encoding, decoding and verification
 //! by replay.
 
-use super::rules::Rules;
 use super::{Design, DesignBrief, Exercise, Grade, RuleViolation, SeedResult, released};
 use base64::Engine as _;
 use base64::engine::general_purpose::URL_SAFE_NO_PAD;
@@ -12,7 +11,7 @@ use std::fmt;
 use switchyard_base::clock::Time;
 use switchyard_base::hint::truncate_for_message;
 use switchyard_base::program;
-use switchyard_scenario::{AddedScenarioKeys, Step, from_text};
+use switchyard_scenario::{Step, from_text};
 use switchyard_text::{localise, phrase};
 use switchyard_world::world::World;
 use xxhash_rust::xxh64::xxh64;
@@ -137,7 +136,7 @@ pub fn is_intact(code: &str) -> bool {
 /// Returns an error if the inputs are not allowed or do not solve the exercise; in the latter case
 /// it contains their grade.
 pub fn code(exercise: &Exercise, inputs: &[Step]) -> Result<String, CodeError> {
-    make_code(&versioned_name(exercise), (exercise, &AddedScenarioKeys::default()), None, inputs)
+    make_code(&versioned_name(exercise), exercise, None, inputs)
 }
 
 /// Returns the name of a built-in exercise in codes: its key, followed by the version unless that
@@ -184,11 +183,14 @@ pub(super) fn student_seed(student: &str, seeds: &[u64]) -> Option<u64> {
 
 pub(super) fn make_code(
     name: &str,
-    (exercise, additions): (&Exercise, &AddedScenarioKeys),
+    exercise: &Exercise,
     student: Option<&str>,
     inputs: &[Step],
 ) -> Result<String, CodeError> {
-    let grade = exercise.grade_with(additions, inputs).map_err(CodeError::Foul)?;
+    if exercise.brief.is_some() {
+        return Err(CodeError::Unknown(name.to_owned()));
+    }
+    let grade = exercise.grade(inputs).map_err(CodeError::Foul)?;
     if !grade.is_solved(exercise) {
         return Err(CodeError::Unsolved(grade));
     }
@@ -225,7 +227,7 @@ pub(super) fn pack(name: &str, fingerprint: u64, student: Option<&str>, json: &s
 }
 
 /// Returns the exercise version that `name` refers to in a code.
-pub(super) fn find_exercise(name: &str) -> Option<Rules> {
+pub(super) fn find_exercise(name: &str) -> Option<Exercise> {
     let parse_version = |(key, version): (&str, &str)| {
         Some((key.to_owned(), version.parse().ok().filter(|number| *number > 1)?))
     };
@@ -247,34 +249,34 @@ pub fn verify(text: &str) -> Result<VerifiedSolution, CodeError> {
 /// Verifies a completion code, using `lookup` to find the rules of its exercise by name.
 pub(super) fn verify_among(
     text: &str,
-    lookup: impl FnOnce(&str) -> Option<Rules>,
+    lookup: impl FnOnce(&str) -> Option<Exercise>,
 ) -> Result<VerifiedSolution, CodeError> {
     let name = exercise_name_in_code(text)
         .ok_or_else(|| CodeError::NoCode(truncate_for_message(text.trim())))?;
-    let Rules { mut exercise, ref additions, student_seeds, brief } =
+    let mut exercise =
         lookup(name).ok_or_else(|| CodeError::Unknown(truncate_for_message(name)))?;
     let content = unpack(text).ok_or(CodeError::Changed)?;
 
     exercise.scenario.seed = content
         .student
         .as_ref()
-        .and_then(|student| student_seed(student, &student_seeds))
+        .and_then(|student| student_seed(student, &exercise.student_seeds))
         .unwrap_or(exercise.scenario.seed);
-    if let Some(brief) = brief {
+    if let Some(brief) = exercise.brief.clone() {
         return verify_design(exercise, brief, &content);
     }
 
-    let inputs: Vec<Step> = from_text(&content.json).map_err(|_| CodeError::Changed)?;
-    let grade = exercise.grade_with(additions, &inputs).map_err(CodeError::Foul)?;
+    let mut inputs: Vec<Step> = from_text(&content.json).map_err(|_| CodeError::Changed)?;
+    exercise.scenario.resolve_all(&mut inputs);
+    let grade = exercise.grade(&inputs).map_err(CodeError::Foul)?;
     let is_same_run = low_bytes(grade.fingerprint) == content.fingerprint;
     let (grade, replayed) = match (grade.is_solved(&exercise), is_same_run) {
         (true, true) => (grade, ReplayMatch::Same),
         (true, false) => (grade, ReplayMatch::Changed),
         (false, true) => return Err(CodeError::Unsolved(grade)),
-        (false, false) => (
-            solved_nearby(&exercise, additions, &inputs).ok_or(CodeError::OtherRun)?,
-            ReplayMatch::Near,
-        ),
+        (false, false) => {
+            (solved_nearby(&exercise, &inputs).ok_or(CodeError::OtherRun)?, ReplayMatch::Near)
+        }
     };
     Ok(VerifiedSolution { exercise, inputs, grade, replayed })
 }
@@ -297,11 +299,7 @@ fn verify_design(
 /// Returns the grade of the first perturbed run that is solved with `inputs` but not without them.
 /// Attempts alternate between using other random draws and also shifting the inputs by 1% to 10% of
 /// their time.
-fn solved_nearby(
-    exercise: &Exercise,
-    additions: &AddedScenarioKeys,
-    inputs: &[Step],
-) -> Option<Grade> {
+fn solved_nearby(exercise: &Exercise, inputs: &[Step]) -> Option<Grade> {
     (1..=NEARBY_RUNS_MAX).find_map(|attempt| {
         let seed_offset = attempt.div_ceil(2);
         let shift_percent = seed_offset % SHIFT_PERCENT_MAX + 1;
@@ -318,9 +316,7 @@ fn solved_nearby(
 
         let grade_if_solved = |inputs: &[Step]| {
             let grade = exercise
-                .grade_in(additions, inputs, |config| {
-                    World::from_config_with_seed_offset(config, seed_offset)
-                })
+                .grade_in(inputs, |scenario| World::with_seed_offset(scenario, seed_offset))
                 .ok()?;
             grade.is_solved(exercise).then_some(grade)
         };
@@ -376,7 +372,7 @@ fn low_bytes(hash: u64) -> [u8; 4] {
 mod tests {
     use super::*;
     use crate::exercise::exercise;
-    use crate::link::{RunLink, decode};
+    use crate::link::RunLink;
     use crate::session::Session;
     use crate::start::SEED_PERTURBATION;
 
@@ -420,11 +416,11 @@ mod tests {
         let mut session = Session::new(scenario).unwrap();
         session.seek(Time(9_000_000));
         let link = RunLink::from_session(&session).encode();
-        let (reopened, divergence) = decode(&link).unwrap().open().unwrap();
+        let (reopened, divergence) = RunLink::decode(&link).unwrap().open().unwrap();
         assert_eq!(reopened.fingerprint(), session.fingerprint());
         assert_eq!(divergence, None);
         let (perturbed, divergence) =
-            with_perturbed_seeds(|| decode(&link).unwrap().open()).unwrap();
+            with_perturbed_seeds(|| RunLink::decode(&link).unwrap().open()).unwrap();
         let divergence = divergence.expect("the run diverges from the recorded one");
         assert_eq!(perturbed.now(), session.now());
         assert!(perturbed.fingerprint() != session.fingerprint(), "{divergence}");

@@ -4,7 +4,7 @@ use serde::{Deserialize, Serialize};
 use serde_json::{Map, Value};
 use switchyard_base::hint::truncate_for_message;
 use switchyard_base::quantity;
-use switchyard_scenario::{Bounds, Problem, RunConfig, Scenario, ScenarioError, is_default};
+use switchyard_scenario::{Bounds, Problem, Scenario, ScenarioError, is_default};
 use switchyard_text::localise;
 
 /// The sections of a scenario that a design may change. The others hold the faults, the seed and
@@ -56,9 +56,9 @@ impl Design {
     /// Returns `start` with the design's changes, which are applied in the order of `allowed`.
     pub(super) fn apply(
         &self,
-        start: &RunConfig,
+        start: &Scenario,
         allowed: &[AllowedChange],
-    ) -> Result<RunConfig, Problem> {
+    ) -> Result<Scenario, Problem> {
         for (path, value) in self.iter() {
             let message = match allowed.iter().find(|change| change.path == path) {
                 Some(change) if change.allows(value) => continue,
@@ -73,15 +73,15 @@ impl Design {
             .collect();
         let overrides: Vec<_> = values.iter().map(|(path, text)| (*path, text.as_str())).collect();
         // The script names replicas, so it is valid only after it has followed their new names.
-        let mut config = start.clone();
-        let script = std::mem::take(&mut config.scenario.script);
-        let mut config = config
+        let mut scenario = start.clone();
+        let script = std::mem::take(&mut scenario.script);
+        let mut scenario = scenario
             .into_overridden(&overrides)
             .map_err(|ScenarioError { path, message, .. }| Problem { path, message })?;
-        config.scenario.script = script;
-        keep_faults_on_their_replicas(&start.scenario, &mut config.scenario)?;
-        config.check()?;
-        Ok(config)
+        scenario.script = script;
+        keep_faults_on_their_replicas(&start, &mut scenario)?;
+        scenario.check()?;
+        Ok(scenario)
     }
 }
 
@@ -112,7 +112,7 @@ impl AllowedChange {
     }
 
     /// Checks that the change names a setting of `start`, and offers a value that fits it.
-    pub(super) fn check(&self, start: &RunConfig) -> Result<(), String> {
+    pub(super) fn check(&self, start: &Scenario) -> Result<(), String> {
         let path = truncate_for_message(&self.path);
         if !self.path.split_once('.').is_some_and(|(section, _)| SECTIONS.contains(&section)) {
             let sections = SECTIONS.join(", ");

@@ -10,7 +10,7 @@ use super::turn_waits::{self, TurnWaits};
 use switchyard_base::clock::Time;
 use switchyard_base::interpreter::script_error;
 use switchyard_policies::script::{self, Script, ScriptError};
-use switchyard_scenario::{Bounds, RunConfig, Scenario};
+use switchyard_scenario::{Bounds, Scenario};
 use switchyard_text::{message, with_bilingual_error};
 use switchyard_world::expect::{self, ExpectationResult};
 use switchyard_world::world::World;
@@ -184,29 +184,27 @@ impl Trial {
         // The configurations for this seed: the scenario's own policy (the baseline), and each
         // test's reference policy, whose result scales the test's bounds.
         let variant = rules.variant(seed);
-        let mut runs = Vec::<(&RunConfig, Option<Measurement>)>::new();
-        for config in [&variant.baseline].into_iter().chain(variant.references.iter().flatten()) {
-            if runs.iter().all(|(run_config, _)| *run_config != config) {
-                let world = World::from_config(
-                    &config.with_scenario(Scenario { seed, ..config.scenario.clone() }),
-                )
-                .ok();
+        let mut runs = Vec::<(&Scenario, Option<Measurement>)>::new();
+        for scenario in [&variant.baseline].into_iter().chain(variant.references.iter().flatten()) {
+            if runs.iter().all(|(run_scenario, _)| *run_scenario != scenario) {
+                let world = World::new(&Scenario { seed, ..(*scenario).clone() }).ok();
                 runs.push((
-                    config,
+                    scenario,
                     world.and_then(|world| measure(rules, &mut Run::new(world), STEPS_MAX).ok()?),
                 ));
             }
         }
 
-        let measured = |config: &RunConfig| {
-            let (_, measurement) = runs.iter().find(|(run_config, _)| *run_config == config)?;
+        let measured = |scenario: &Scenario| {
+            let (_, measurement) =
+                runs.iter().find(|(run_scenario, _)| *run_scenario == scenario)?;
             measurement.as_ref()
         };
         let bounds = rules.tests.iter().zip(&variant.references).enumerate().map(
             |(test_index, (test, reference))| {
                 let scale = reference
                     .as_ref()
-                    .map_or(Some(1.0), |config| measured(config)?.values[test_index])?;
+                    .map_or(Some(1.0), |scenario| measured(scenario)?.values[test_index])?;
                 Some(Bounds {
                     min: test.min.map(|min| min * scale),
                     max: test.max.map(|max| max * scale),
@@ -231,8 +229,8 @@ impl Trial {
     ) -> Result<Option<Vec<Option<f64>>>, ScriptError> {
         let start_run = || {
             script::compile_and_list_params(rules.role(), &grading.script)?;
-            let config = rules.config(&grading.script, self.seed);
-            with_bilingual_error(|| World::from_config(&config))
+            let scenario = rules.scenario(&grading.script, self.seed);
+            with_bilingual_error(|| World::new(&scenario))
                 .map(Run::new)
                 .map_err(|problem| script_error(0, problem))
         };

@@ -9,7 +9,7 @@ use super::{entry, input_name};
 use serde::{Deserialize, Serialize};
 use serde_json::Value;
 use switchyard_base::clock::{Duration, Time};
-use switchyard_scenario::{Input, RunConfig, Scenario, Step, from_text, is_default};
+use switchyard_scenario::{Input, Scenario, Step, from_text, is_default};
 use switchyard_text::localise;
 use switchyard_trace::predicate::Predicate;
 
@@ -111,14 +111,13 @@ impl Level {
     }
 
     /// Returns `config` with the repairs at time `at`, and with time for them to take effect.
-    pub fn with_repairs(&self, mut config: RunConfig, at: Time) -> RunConfig {
-        let scenario = &mut config.scenario;
+    pub fn with_repairs(&self, mut scenario: Scenario, at: Time) -> Scenario {
         for input in &self.repairs {
             scenario.script.push(Step { at, input: input.clone() });
         }
         // A turn takes up to twice its length, and the run must not be over at its end.
         scenario.until = scenario.until.max(Some(at + Duration(3 * self.turn.0)));
-        config
+        scenario
     }
 }
 

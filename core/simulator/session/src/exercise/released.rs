@@ -6,10 +6,9 @@
 //! the `released/` subfolder. They change for only one reason: if a correction to a metric would
 //! make submitted solutions miss a bound, the bound is adjusted to match.
 
-use super::rules::Rules;
 use super::{BRIEFS, EXERCISES, Exercise, ExerciseFile, LEVELS, adapt_to_run};
 use crate::builtin;
-use switchyard_scenario::{AddedScenarioKeys, Scenario};
+use switchyard_scenario::Scenario;
 
 /// A released exercise: its key, version and YAML source, and the key and source of the built-in
 /// scenario that it uses, if any.
@@ -84,42 +83,41 @@ released! {
     2 "turns",
 }
 
-/// Returns every released version of every exercise. [`Rules`] is an exercise together with its
-/// further settings, such as the seeds that students are given.
-fn all() -> impl Iterator<Item = Rules> {
+/// Returns every released version of every exercise.
+fn all() -> impl Iterator<Item = Exercise> {
     RELEASED.iter().map(|(key, _, text, scenarios)| read(key, text, scenarios))
 }
 
-/// Returns the exercise that uses `scenario` with `additions` (the settings that [`Scenario`] has
-/// no field for), preferring a current version. Briefs and levels are opened only by their keys.
-pub(super) fn find_run(scenario: &Scenario, additions: &AddedScenarioKeys) -> Option<Exercise> {
-    let current = EXERCISES.iter().map(|(key, text)| read(key, text, builtin::ALL_SCENARIOS));
+/// Returns the exercise that uses `scenario`, preferring a current version. Briefs and levels are
+/// opened only by their keys.
+pub(super) fn find_run(scenario: &Scenario) -> Option<Exercise> {
+    let current = EXERCISES.iter().map(|(key, text)| read(key, text, builtin::SCENARIOS));
     current
         .chain(all())
-        .filter(|rules| LEVELS.iter().all(|(key, _)| *key != rules.exercise.key))
-        .filter(|rules| rules.brief.is_none() && rules.additions == *additions)
-        .find_map(|rules| adapt_to_run(rules.exercise, &rules.student_seeds, scenario))
+        .filter(|exercise| LEVELS.iter().all(|(key, _)| *key != exercise.key))
+        .filter(|exercise| exercise.brief.is_none())
+        .find_map(|exercise| adapt_to_run(exercise, scenario))
 }
 
 /// Returns the current version of the exercise `key`.
-pub(super) fn find_current(key: &str) -> Option<Rules> {
+pub(super) fn find_current(key: &str) -> Option<Exercise> {
     let (key, text) =
         EXERCISES.iter().chain(BRIEFS).chain(LEVELS).find(|(entry_key, _)| *entry_key == key)?;
-    Some(read(key, text, builtin::ALL_SCENARIOS))
+    Some(read(key, text, builtin::SCENARIOS))
 }
 
 /// Returns `version` of the exercise `key`. Also finds a current version that is not yet released.
-pub(super) fn find_version(key: &str, version: u32) -> Option<Rules> {
+pub(super) fn find_version(key: &str, version: u32) -> Option<Exercise> {
     if let Some((key, _, text, scenarios)) = RELEASED
         .iter()
         .find(|(entry_key, entry_version, ..)| (*entry_key, *entry_version) == (key, version))
     {
         return Some(read(key, text, scenarios));
     }
-    find_current(key).filter(|latest| latest.exercise.version == version)
+    find_current(key).filter(|latest| latest.version == version)
 }
 
-fn read(key: &'static str, text: &str, scenarios: &[(&str, &str)]) -> Rules {
+fn read(key: &'static str, text: &str, scenarios: &[(&str, &str)]) -> Exercise {
     ExerciseFile::parse(text)
         .and_then(|file| file.to_rules(key, scenarios))
         .expect("a test reads every exercise")
@@ -131,20 +129,21 @@ mod tests {
 
     /// Formats everything that determines whether inputs solve `exercise`, which excludes the
     /// scenario's title and summary.
-    fn describe(Rules { exercise, additions, brief, .. }: &Rules) -> String {
+    fn describe(exercise: &Exercise) -> String {
         let Exercise {
             may: allowed_inputs,
             inputs_max,
             reach: goals,
             never: forbidden_conditions,
             end: final_conditions,
+            brief,
             ..
         } = exercise;
         let scenario =
             Scenario { title: String::new(), summary: String::new(), ..exercise.scenario.clone() };
         let brief = brief.as_ref().map(|brief| (brief.changes(), brief.budget(), brief.seeds()));
         format!(
-            "{allowed_inputs:?} {inputs_max} {goals:?} {forbidden_conditions:?} {final_conditions:?} {additions:?}\n{brief:?}\n{}",
+            "{allowed_inputs:?} {inputs_max} {goals:?} {forbidden_conditions:?} {final_conditions:?}\n{brief:?}\n{}",
             scenario.to_yaml()
         )
     }
@@ -153,24 +152,24 @@ mod tests {
     fn an_exercise_that_differs_from_its_release_has_another_version() {
         for (key, text) in EXERCISES.iter().chain(BRIEFS).chain(LEVELS) {
             let latest = find_current(key).unwrap();
-            let released = find_version(key, latest.exercise.version).unwrap();
+            let released = find_version(key, latest.version).unwrap();
             assert_eq!(
                 released.student_seeds,
                 ExerciseFile::parse(text).unwrap().student_seeds,
                 "{key}"
             );
-            assert_eq!(released.exercise.key, *key);
-            assert_eq!(released.exercise.version, latest.exercise.version);
+            assert_eq!(released.key, *key);
+            assert_eq!(released.version, latest.version);
             assert!(
                 describe(&released) == describe(&latest),
                 "{key}: the exercise or its scenario is another than version {} as it was released: write `version: {}` \
                  into static/learn/exercises/{key}.yaml",
-                latest.exercise.version,
-                latest.exercise.version + 1
+                latest.version,
+                latest.version + 1
             );
         }
         assert!(
-            all().all(|released| find_current(released.exercise.key).is_some()),
+            all().all(|released| find_current(released.key).is_some()),
             "a released exercise stays"
         );
     }

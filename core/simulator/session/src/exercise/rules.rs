@@ -4,28 +4,9 @@ use super::Exercise;
 use super::brief::DesignBrief;
 use super::file::{ExerciseFile, Goal};
 use switchyard_base::hint;
-use switchyard_scenario::{AddedScenarioKeys, RunConfig, Scenario};
+use switchyard_scenario::Scenario;
 use switchyard_text::localise;
 use switchyard_trace::predicate::Predicate;
-
-/// An [`Exercise`] with the rules that cannot be added to that public struct without breaking
-/// compatibility.
-pub(super) struct Rules {
-    pub exercise: Exercise,
-    /// The scenario keys added after 0.1.0.
-    pub additions: AddedScenarioKeys,
-    /// The seeds from which a student's ID selects one.
-    pub student_seeds: Vec<u64>,
-    /// The rules of a design brief, whose `exercise` has neither inputs nor goals.
-    pub brief: Option<DesignBrief>,
-}
-
-impl Rules {
-    /// Returns the exercise, unless that would drop keys of its scenario or the rules of a brief.
-    pub fn into_exercise(self) -> Option<Exercise> {
-        (self.additions.is_empty() && self.brief.is_none()).then_some(self.exercise)
-    }
-}
 
 impl ExerciseFile {
     /// Builds the exercise's rules. `scenarios` holds the key and source of each scenario that the
@@ -34,7 +15,7 @@ impl ExerciseFile {
         &self,
         key: &'static str,
         scenarios: &[(&str, &str)],
-    ) -> Result<Rules, String> {
+    ) -> Result<Exercise, String> {
         let text = match self.scenario.as_str() {
             Some(name) => match scenarios.iter().find(|(entry_name, _)| *entry_name == name) {
                 Some((_, text)) => (*text).to_owned(),
@@ -50,10 +31,10 @@ impl ExerciseFile {
         };
 
         let overrides: Vec<_> = self.set.iter().filter_map(|set| set.split_once('=')).collect();
-        let mut config =
-            RunConfig::parse_with(&text, &overrides).map_err(|error| error.to_string())?;
-        let brief = self.is_brief().then(|| DesignBrief::new(self, &mut config)).transpose()?;
-        let RunConfig { scenario, additions, .. } = config;
+        let mut scenario =
+            Scenario::parse_with(&text, &overrides).map_err(|error| error.to_string())?;
+        let brief = self.is_brief().then(|| DesignBrief::new(self, &mut scenario)).transpose()?;
+
         if scenario.until.is_none() || overrides.len() < self.set.len() {
             return Err(localise!(
                 "an exercise needs a scenario with until, and overrides of the form path=value",
@@ -66,18 +47,15 @@ impl ExerciseFile {
         let version = self.version.unwrap_or(1);
         let may = self.may.clone();
         let inputs_max = self.inputs_max;
-        Ok(Rules {
-            exercise: Exercise {
-                key,
-                version,
-                may,
-                inputs_max,
-                reach: reach?,
-                never: never?,
-                end: end?,
-                scenario,
-            },
-            additions,
+        Ok(Exercise {
+            key,
+            version,
+            may,
+            inputs_max,
+            reach: reach?,
+            never: never?,
+            end: end?,
+            scenario,
             student_seeds: self.student_seeds.clone(),
             brief,
         })

@@ -1,7 +1,7 @@
 //! The run of a design with one seed, and its result.
 
 use switchyard_base::clock::Time;
-use switchyard_scenario::{Problem, RunConfig, Scenario};
+use switchyard_scenario::{Problem, Scenario};
 use switchyard_text::localise;
 use switchyard_world::expect::{self, ExpectationResult};
 use switchyard_world::world::World;
@@ -36,8 +36,8 @@ impl SeedRun {
     ///
     /// # Errors
     /// Returns an error if `config` is invalid.
-    pub fn new(config: &RunConfig) -> Result<Self, Problem> {
-        Ok(Self { scenario: config.scenario.clone(), world: crate::start::create_world(config)? })
+    pub fn new(scenario: &Scenario) -> Result<Self, Problem> {
+        Ok(Self { scenario: scenario.clone(), world: crate::start::create_world(scenario)? })
     }
 
     /// Runs at most `steps` further steps, and returns the result once the run has ended.

@@ -71,12 +71,12 @@ impl<'a> Answer<'a> {
 pub fn lists_few_tasks(model: &Model) -> bool {
     let mut count = 0;
     for source in model.sources() {
-        if source.arrivals().is_some() || source.period().is_some() {
+        if source.arrivals.is_some() || source.period.is_some() {
             return false;
         }
-        count += source.tasks().len();
+        count += source.tasks.len();
     }
-    count <= ROWS_MAX && !model.has_clients() && model.batch().is_none()
+    count <= ROWS_MAX && !model.has_clients() && model.batch.is_none()
 }
 
 /// Breaks `line` at spaces so that it fits 100 columns, and indents its continuations.

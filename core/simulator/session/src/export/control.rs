@@ -12,7 +12,7 @@ use switchyard_world::view::{ControlCounts, ProbeMetrics, Stat, View};
 
 pub(super) fn write_injected_bug(out: &mut String, model: &Model) -> Result {
     let injected = model
-        .control()
+        .control
         .as_ref()
         .and_then(|control| Some((control.entry().name, control.injected_bug()?)));
     injected.map_or(Ok(()), |(protocol, bug)| {
@@ -29,7 +29,7 @@ pub(super) fn write_control(
     progress: &Progress,
 ) -> Result {
     let initial_len = out.len();
-    if let (Some(control), Some(_)) = (model.control(), view.protocol) {
+    if let (Some(control), Some(_)) = (&model.control, view.protocol) {
         let ControlCounts { term, offices: leaderships, entries, leaderless_us, .. } =
             view.control_tally;
         let protocol = control.entry().name;
@@ -72,7 +72,7 @@ pub(super) fn write_control(
             out,
             "{writes} acknowledged, {lost} lost; total outage {total}, longest outage {longest}"
         )?;
-        if let Some(probe_settings) = model.compare()
+        if let Some(probe_settings) = &model.compare
             && probe.total_outage > 0.0
         {
             writeln!(

@@ -58,7 +58,7 @@ impl<'a> ReportProvenance<'a> {
         overrides: Vec<(&'a str, &'a str)>,
         scenario: Option<&'a Scenario>,
     ) -> Self {
-        Self::from_model(source, overrides, scenario.map(Model::from_scenario).as_ref())
+        Self::from_model(source, overrides, scenario.map(Model::new).as_ref())
     }
 
     /// Creates a provenance record of a run whose sources may have their own policies.

@@ -24,8 +24,8 @@ pub(super) fn text(
 ) -> String {
     let mut out = String::new();
     // Writing to a `String` cannot fail.
-    if !model.title().is_empty() {
-        let _ = writeln!(out, "{}", model.title());
+    if !model.title.is_empty() {
+        let _ = writeln!(out, "{}", &model.title);
     }
     let _ = match view.metrics.clients() {
         Some(clients) => requests::write_requests(
@@ -73,7 +73,7 @@ fn write_liveness(out: &mut String, view: &View, progress: &Progress) -> Result 
 /// as the run allows.
 fn write_main_result(out: &mut String, model: &Model, view: &View, progress: &Progress) -> Result {
     let metrics = &view.metrics;
-    let sends_writes = model.compare().as_ref().is_some_and(|compare| !compare.probe.is_zero());
+    let sends_writes = model.compare.as_ref().is_some_and(|compare| !compare.probe.is_zero());
     if let Some(availability) = metrics.availability() {
         writeln!(
             out,
@@ -143,7 +143,7 @@ fn write_safety(out: &mut String, model: &Model, view: &View) -> Result {
         let node = violation.replica.0 + 1;
         let event = view.broken_at.map_or_else(String::new, |seq| format!(", in event {seq}"));
         writeln!(out, "Safety violated: the rule \"{rule}\" was broken at n{node}{event}.")?;
-        write_clock_drift(out, model.written_scenario())?;
+        write_clock_drift(out, model)?;
     } else if view.protocol.is_some() {
         write!(out, "The protocol broke no safety rule")?;
         let stale_reads = view.control_tally.stale_reads;
@@ -152,8 +152,8 @@ fn write_safety(out: &mut String, model: &Model, view: &View) -> Result {
         }
         writeln!(out, ".")?;
         if stale_reads > 0 {
-            write_clock_drift(out, model.written_scenario())?;
-            write_forced_timeout(out, model.written_scenario(), view.now)?;
+            write_clock_drift(out, model)?;
+            write_forced_timeout(out, model, view.now)?;
         }
     }
     Ok(())

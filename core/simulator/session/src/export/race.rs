@@ -68,7 +68,7 @@ fn write_text(out: &mut String, scenario: &Scenario, results: &RaceResults) -> s
     if !scenario.title.is_empty() {
         writeln!(out, "{}", scenario.title)?;
     }
-    super::control::write_injected_bug(out, &Model::from_scenario(scenario))?;
+    super::control::write_injected_bug(out, &Model::new(scenario))?;
     writeln!(
         out,
         "the same tasks in {} lanes, {}\n",

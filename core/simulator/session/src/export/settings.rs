@@ -27,7 +27,7 @@ pub(super) fn write_settings(out: &mut String, model: &Model, view: &View) -> Re
     for setting in main.select(&common) {
         write!(out, "{setting}, ")?;
     }
-    writeln!(out, "seed {}, until {}", model.seed(), view.now)?;
+    writeln!(out, "seed {}, until {}", model.seed, view.now)?;
 
     let mut table = TextTable::new(&[Column::NAME, Column::left(0)]);
     for (source, labels) in model.sources().zip(&labels) {
@@ -81,8 +81,8 @@ fn active_policy<F: Family>(initial: Effective<&Policy<F>>, current: &PolicyView
 
 /// Returns the class of `source`, with the source's path if the class has several.
 fn source_name(model: &Model, source: SourceModel) -> String {
-    let class = source.class();
-    if model.sources().filter(|other| other.class() == class).count() > 1 {
+    let class = &source.class;
+    if model.sources().filter(|other| &other.class == class).count() > 1 {
         format!("{class} (workload.{})", source.index())
     } else {
         class.to_owned()
@@ -90,14 +90,14 @@ fn source_name(model: &Model, source: SourceModel) -> String {
 }
 
 fn describe_node_selection(model: &Model, view: &View, balancer: &str) -> String {
-    if !model.has_sources() && model.batch().is_some() {
+    if !model.has_sources() && model.batch.is_some() {
         "nodes chosen by the batch scheduler".to_owned()
     } else if view.binding.queue_chooses_nodes(view.queue_policy.key) {
         "nodes chosen by backfilling".to_owned()
     } else if view.place_policy.key == "balancer" {
         format!("balance {balancer}")
     } else {
-        format!("place {}", describe_policy(&view.place_policy, model.place()))
+        format!("place {}", describe_policy(&view.place_policy, &model.policies.place))
     }
 }
 

@@ -46,7 +46,7 @@ pub fn text_with_layers(
     progress: &Progress,
     layers: &[LayerView],
 ) -> String {
-    text_from_model(&Model::from_scenario(scenario), view, report, progress, layers)
+    text_from_model(&Model::new(scenario), view, report, progress, layers)
 }
 
 /// Returns [`text_with_layers`] for a run whose sources may have their own policies.
@@ -104,8 +104,8 @@ fn end_paragraph(out: &mut String) {
 
 /// Writes the scenario's summary, and those of its main settings that matter in this run.
 fn write_setup(out: &mut String, model: &Model, view: &View) -> std::fmt::Result {
-    if !model.summary().is_empty() {
-        writeln!(out, "About the scenario: {}\n", model.summary())?;
+    if !model.summary.is_empty() {
+        writeln!(out, "About the scenario: {}\n", &model.summary)?;
     }
     write_settings(out, model, view)
 }
@@ -234,7 +234,7 @@ fn write_task_metrics(out: &mut String, model: &Model, view: &View) -> std::fmt:
         writeln!(
             out,
             "work predicted by {}, mean error {error}",
-            describe_policy(&view.predict_policy, model.predict())
+            describe_policy(&view.predict_policy, &model.policies.predict)
         )?;
     }
     Ok(())

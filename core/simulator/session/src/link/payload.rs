@@ -1,6 +1,6 @@
 //! The stored form of a link: its versions, its JSON payload, and the checks of what is read.
 
-use super::{LINK_LIMIT, Link, LinkError, RunLink, config_with_inputs};
+use super::{LINK_LIMIT, LinkError, RunLink, scenario_with_inputs, v2};
 use crate::builtin;
 use crate::session::{
     BRANCH_NAME_MAX, BRANCHES_MAX, BranchTree, INTERMEDIATE_HASHES_MAX, IntermediateHash,
@@ -15,15 +15,15 @@ use switchyard_base::hint;
 use switchyard_base::ids::Seq;
 use switchyard_base::packing::{pack, unpack};
 use switchyard_base::program;
-use switchyard_scenario::{
-    AddedScenarioKeys, Policies, RunConfig, Scenario, Step, TEXT_LIMIT, from_text,
-};
+use switchyard_scenario::{Policies, Scenario, Step, TEXT_LIMIT, from_text};
 use switchyard_text::{localise, phrase};
 
 /// The prefix of the current link format.
-const FORMAT: &str = "v2";
-/// The prefix of the previous link format, which can still be read.
+const FORMAT: &str = "v3";
+/// The prefix of links that have a single branch.
 const FORMAT_1: &str = "v1";
+/// The prefixes of all formats that can be read.
+const FORMATS: [&str; 3] = [FORMAT, "v2", FORMAT_1];
 
 /// The maximum number of entries in a link's view state.
 const VIEW_ENTRIES_MAX: usize = 32;
@@ -34,7 +34,7 @@ const VIEW_BYTES_MAX: usize = 4_096;
 /// side-by-side comparison. Each causes the scenario to be parsed again.
 const OVERRIDES_MAX: usize = 32;
 
-/// The JSON payload of a link, in both the current and the previous format.
+/// The JSON payload of a link, in any format.
 #[derive(Default, Serialize, Deserialize)]
 #[serde(default, deny_unknown_fields)]
 pub(super) struct LinkPayload {
@@ -45,13 +45,9 @@ pub(super) struct LinkPayload {
     #[serde(skip_serializing_if = "Option::is_none")]
     #[serde(deserialize_with = "program::read_unless_small")]
     scenario: Option<Scenario>,
-    #[serde(skip_serializing_if = "AddedScenarioKeys::is_empty")]
-    #[serde(deserialize_with = "program::read_unless_small")]
-    additions: AddedScenarioKeys,
-    /// The path of additions whose workload source was moved or removed without them. Encoding
-    /// cannot fail, so it writes this key, which no reader accepts.
-    #[serde(skip_deserializing, skip_serializing_if = "Option::is_none")]
-    source_moved_without_its_keys: Option<String>,
+    /// The second part of the scenario in format 2.
+    #[serde(skip_serializing, deserialize_with = "program::read_unless_small")]
+    additions: Option<serde_json::Value>,
     /// The user's inputs in format 1, whose links had a single branch. Unused in the current
     /// format.
     #[serde(skip_serializing_if = "Vec::is_empty")]
@@ -106,11 +102,8 @@ fn is_first(index: &usize) -> bool {
 }
 
 impl LinkPayload {
-    pub(super) fn new(link: &Link, additions: &AddedScenarioKeys) -> Self {
-        // The key stands for the scenario alone, and the additions are always written out.
-        let builtin =
-            builtin::find(&link.scenario.title, &|builtin| builtin.scenario == link.scenario);
-
+    pub(super) fn new(link: &RunLink) -> Self {
+        let builtin = builtin::key_of(&link.scenario);
         let branch = |branch: &SharedBranch| PackedBranch {
             name: branch.name.clone(),
             parent: branch.parent.map(|(parent, _)| parent),
@@ -129,11 +122,7 @@ impl LinkPayload {
             engine: link.engine.clone(),
             scenario: builtin.is_none().then(|| link.scenario.clone()),
             builtin: builtin.map(str::to_owned),
-            additions: additions.clone(),
-            source_moved_without_its_keys: additions
-                .check_owners(&link.scenario)
-                .err()
-                .map(|problem| problem.path),
+            additions: None,
             inputs: Vec::new(),
             branches,
             branch: link.tree.present,
@@ -153,7 +142,35 @@ impl LinkPayload {
         format!("{FORMAT}.{}.{text}", text.len())
     }
 
-    /// Converts a payload of version `format` to the current format.
+    /// Takes the scenario of a payload of version `format`, and checks it.
+    fn scenario(&mut self, format: &str) -> Result<Scenario, LinkError> {
+        let mut scenario = match (self.scenario.take(), &self.builtin) {
+            (Some(scenario), _) => scenario,
+            (None, Some(key)) if format == FORMAT => find_builtin(key)?,
+            (None, Some(key)) => v2::first_part(find_builtin(key)?),
+            (None, None) => {
+                return Err(LinkError(localise!(
+                    "there is no scenario in the link",
+                    "链接中没有场景"
+                )));
+            }
+        };
+
+        if let Some(additions) = program::unless_trimmed(self.additions.take()) {
+            if format == FORMAT {
+                return Err(invalid_content(phrase!(
+                    "additions: expected in scenario",
+                    "additions：应写在 scenario 中"
+                )));
+            }
+            scenario = v2::join(&scenario, additions).map_err(invalid_content)?;
+        }
+        scenario.normalise();
+        scenario.check().map_err(invalid_content)?;
+        Ok(scenario)
+    }
+
+    /// Moves the inputs of a payload of version `format` to where the current format has them.
     fn migrated(self, format: &str) -> Result<Self, LinkError> {
         match format {
             FORMAT_1 => Ok(Self {
@@ -223,6 +240,16 @@ impl LinkPayload {
     }
 }
 
+fn find_builtin(key: &str) -> Result<Scenario, LinkError> {
+    builtin::scenario(key).ok_or_else(|| {
+        let key = hint::truncate_for_message(key);
+        LinkError(localise!(
+            "the link names the built-in scenario {key:?}, which this program does not have",
+            "链接使用内置场景“{key}”，而本程序中没有它"
+        ))
+    })
+}
+
 fn invalid_content(problem: impl fmt::Display) -> LinkError {
     LinkError(localise!("the link's content is wrong: {problem}", "链接的内容有误：{problem}"))
 }
@@ -254,38 +281,17 @@ pub(super) fn read(text: &str) -> Result<RunLink, LinkError> {
         }
     };
     let mut packed = from_text::<LinkPayload>(&json).map_err(invalid_content)?.migrated(format)?;
-    let tree = packed.tree()?;
+    let mut tree = packed.tree()?;
     // The small program can neither check inputs nor compare branches.
     let is_plain = matches!(&tree.branches[..], [branch] if branch.inputs.is_empty());
     if program::is_small() && !is_plain {
         return fail(localise!("the link needs the playground", "此链接需要完整的演练场"));
     }
 
-    let scenario = match (packed.scenario, packed.builtin) {
-        (Some(scenario), _) => scenario,
-        (None, Some(key)) => match builtin::config(&key) {
-            Some(config) => config.scenario,
-            None => {
-                let key = hint::truncate_for_message(&key);
-                return fail(localise!(
-                    "the link names the built-in scenario {key:?}, which this program does not \
-                     have",
-                    "链接使用内置场景“{key}”，而本程序中没有它"
-                ));
-            }
-        },
-        (None, None) => {
-            return fail(localise!("there is no scenario in the link", "链接中没有场景"));
-        }
-    };
-
-    let config = RunConfig::new(scenario, packed.additions);
-    config.check().map_err(invalid_content)?;
-    let RunConfig { scenario, additions, .. } = config;
-    for branch in tree.branches.iter().filter(|branch| !branch.inputs.is_empty()) {
-        config_with_inputs(&scenario, &additions, &branch.inputs)
-            .check()
-            .map_err(invalid_content)?;
+    let scenario = packed.scenario(format)?;
+    for branch in tree.branches.iter_mut().filter(|branch| !branch.inputs.is_empty()) {
+        scenario.resolve_all(&mut branch.inputs);
+        scenario_with_inputs(&scenario, &branch.inputs).check().map_err(invalid_content)?;
     }
 
     let fingerprint = match packed.fingerprint.map(|hex| u64::from_str_radix(&hex, 16)) {
@@ -318,7 +324,7 @@ pub(super) fn read(text: &str) -> Result<RunLink, LinkError> {
         )));
     }
 
-    let link = Link {
+    Ok(RunLink {
         scenario,
         tree,
         at: packed.at,
@@ -332,14 +338,13 @@ pub(super) fn read(text: &str) -> Result<RunLink, LinkError> {
         lane_sets: packed.lane_sets,
         view: packed.view,
         engine: packed.engine,
-    };
-    Ok(RunLink { link, additions })
+    })
 }
 
 /// Splits `fragment` into its format version and the rest, if the version is supported.
 pub(super) fn format_of(fragment: &str) -> Option<(&'static str, &str)> {
     let (version, rest) = fragment.split_once('.')?;
-    [FORMAT, FORMAT_1].into_iter().find(|format| *format == version).map(|format| (format, rest))
+    FORMATS.into_iter().find(|format| *format == version).map(|format| (format, rest))
 }
 
 /// Returns a link's format version and its encoded payload.
@@ -355,8 +360,8 @@ fn payload(text: &str) -> Result<(&'static str, &str), LinkError> {
     let Some((format, rest)) = format_of(fragment) else {
         let version: String = version.chars().take(12).collect();
         return fail(localise!(
-            "the link is of format {version:?}, and this program reads {FORMAT_1} and {FORMAT}",
-            "链接的格式是“{version}”，而本程序读取 {FORMAT_1} 和 {FORMAT}"
+            "the link is of format {version:?}, and this program reads {FORMAT_1} to {FORMAT}",
+            "链接的格式是“{version}”，而本程序读取 {FORMAT_1} 到 {FORMAT}"
         ));
     };
 

@@ -21,7 +21,7 @@ impl Goals {
     pub fn new(scenario: &Scenario) -> Self {
         let title = scenario.title.as_str();
         let origin = builtin::find(title, &|builtin| {
-            builtin.scenario.title == title && builtin.scenario.expect == scenario.expect
+            builtin.title == title && builtin.expect == scenario.expect
         });
         if origin.is_some() {
             return Self::default();

@@ -13,8 +13,8 @@ pub(super) fn metrics(model: &Model) -> Vec<ComparedMetric> {
     let mut consumers = Vec::new();
     let mut entries = Vec::new();
     for source in model.sources() {
-        let class = source.class();
-        let mut callers = calls.iter().filter(|call| call.class == class);
+        let class = &source.written().class;
+        let mut callers = calls.iter().filter(|call| call.class == *class);
         let list = if callers.clone().next().is_none() {
             &mut entries
         } else if callers.any(|call| call.is_async) {

@@ -11,7 +11,8 @@
 
 use std::cell::LazyCell;
 use switchyard_base::clock::{Duration, Time};
-use switchyard_scenario::model::{ArrivalProcess, Model, SourceModel};
+use switchyard_scenario::Arrivals;
+use switchyard_scenario::model::{Model, SourceModel};
 use switchyard_scenario::{Problem, Scenario};
 use switchyard_text::{Phrase, phrase};
 
@@ -58,7 +59,7 @@ type NodeSet = Vec<bool>;
 /// Returns an error if a source lacks `arrivals` or `service` (a list of tasks has no rate), if a
 /// service time has no mean, if there are no sources or no nodes, or if the tasks need no CPU.
 pub fn offered_load(scenario: &Scenario) -> Result<f64, Problem> {
-    model_load(&Model::from_scenario(scenario))
+    model_load(&Model::new(scenario))
 }
 
 /// Returns the offered load ρ of a run.
@@ -87,15 +88,15 @@ pub(super) fn factor_for_load(model: &Model, rho: f64) -> Result<f64, Problem> {
 /// limit may end it early at `factor` times its rates.
 fn check_limited_tables(model: &Model, factor: f64) -> Result<(), Problem> {
     for source in model.sources() {
-        let (Some(limit @ 1..), Some(ArrivalProcess::Table(table)), Some(rate)) =
-            (source.limit(), source.arrivals(), source.mean_rate())
+        let (Some(limit @ 1..), Some(table), Some(rate)) =
+            (source.limit, source.rate_table(), source.mean_rate())
         else {
             continue;
         };
 
-        let start = source.start();
+        let start = source.start;
         let reached_at = start + Duration((limit as f64 / (rate * factor) * 1e6) as u64);
-        let has_rate = match source.end().into_iter().chain(model.until()).min() {
+        let has_rate = match source.end.into_iter().chain(model.until).min() {
             Some(end) => {
                 reached_at >= end
                     || (table.mean_rate(start, reached_at) - rate).abs() <= RATE_TOLERANCE * rate
@@ -151,8 +152,8 @@ pub fn source_load(model: &Model, source: SourceModel) -> Option<f64> {
 fn demands_by_phase(model: &Model, factor: f64) -> Result<Vec<Vec<f64>>, Problem> {
     let mut starts: Vec<Time> = Vec::new();
     for source in model.sources() {
-        let start = source.start();
-        if !starts.contains(&start) && model.until().is_none_or(|until| start < until) {
+        let start = source.start;
+        if !starts.contains(&start) && model.until.is_none_or(|until| start < until) {
             starts.push(start);
         }
     }
@@ -161,8 +162,8 @@ fn demands_by_phase(model: &Model, factor: f64) -> Result<Vec<Vec<f64>>, Problem
     let mut phases = Vec::new();
     for now in starts {
         let is_active = |source: SourceModel| {
-            source.start() <= now
-                && source.end().is_none_or(|end| now < end)
+            source.start <= now
+                && source.end.is_none_or(|end| now < end)
                 && !has_reached_limit(source, now, factor)
         };
         let mut rates: Vec<_> = model
@@ -191,17 +192,17 @@ fn demands_by_phase(model: &Model, factor: f64) -> Result<Vec<Vec<f64>>, Problem
 /// Returns whether `source` is expected to have sent all its tasks by `now`, at `factor` times its
 /// rate.
 fn has_reached_limit(source: SourceModel, now: Time, factor: f64) -> bool {
-    let Some(limit) = source.limit() else { return false };
-    let rate = match source.arrivals() {
-        Some(ArrivalProcess::Table(table)) => table.mean_rate(source.start(), now),
+    let Some(limit) = source.limit else { return false };
+    let rate = match source.arrivals.as_ref() {
+        Some(Arrivals::Table(table)) => table.mean_rate(source.start, now),
         _ => source.mean_rate().unwrap_or(0.0),
     };
-    rate * factor * now.since(source.start()).as_secs_f64() >= limit as f64
+    rate * factor * now.since(source.start).as_secs_f64() >= limit as f64
 }
 
 /// Returns the workers that each tier may use. A tier that names no initial worker gets them all.
 fn nodes_by_tier(model: &Model) -> Vec<NodeSet> {
-    let count: usize = model.nodes().iter().map(|spec| usize::from(spec.count)).sum();
+    let count: usize = model.nodes.iter().map(|spec| usize::from(spec.count)).sum();
     let index = LazyCell::new(|| model.node_index());
     let mut sets = Vec::new();
     for tier in &model.tiers().tiers {
@@ -252,10 +253,10 @@ fn source_demand(source: SourceModel, rate: Option<f64>) -> Result<f64, Problem>
     let index = source.index();
     let source_problem =
         |path: &str, message: Phrase| problem(format!("workload.{index}{path}"), message);
-    if source.arrivals().is_none() && source.think().is_none() && source.tasks().is_empty() {
+    if source.arrivals.is_none() && source.think.is_none() && source.tasks.is_empty() {
         return Err(source_problem("", CALLED_CLASS));
     }
-    let (Some(rate), Some(service)) = (rate, source.service()) else {
+    let (Some(rate), Some(service)) = (rate, source.service.as_ref()) else {
         return Err(source_problem(
             "",
             phrase!(
@@ -271,7 +272,7 @@ fn source_demand(source: SourceModel, rate: Option<f64>) -> Result<f64, Problem>
             phrase!("work has no mean, so there is no load", "工作量没有平均值，所以没有负载"),
         )
     })?;
-    Ok(rate * work / 1e6 * source.cpu().unwrap_or(1.0))
+    Ok(rate * work / 1e6 * source.cpu.unwrap_or(1.0))
 }
 
 fn problem(path: String, message: Phrase) -> Problem {
@@ -282,7 +283,7 @@ fn problem(path: String, message: Phrase) -> Problem {
 fn capacity(model: &Model, is_included: impl Fn(usize) -> bool) -> f64 {
     let mut capacity = 0.0;
     let mut first = 0;
-    for spec in model.nodes() {
+    for spec in &model.nodes {
         let end = first + usize::from(spec.count);
         let count = (first..end).filter(|worker| is_included(*worker)).count();
         capacity += count as f64 * spec.cpu * spec.speed;
@@ -316,7 +317,7 @@ fn checked_load(model: &Model, load: f64) -> Result<f64, Problem> {
 /// Returns an error if [`offered_load`] does, or if the scaled arrivals are out of range or too
 /// close together for whole microseconds.
 pub fn scale_to_load(scenario: &Scenario, rho: f64) -> Result<Scenario, Problem> {
-    scale_arrivals(scenario, factor_for_load(&Model::from_scenario(scenario), rho)?)
+    scale_arrivals(scenario, factor_for_load(&Model::new(scenario), rho)?)
 }
 
 /// Returns `scenario` with `factor` times as many arrivals.
@@ -324,13 +325,13 @@ pub(super) fn scale_arrivals(scenario: &Scenario, factor: f64) -> Result<Scenari
     let mut scaled = scenario.clone();
     for (index, source) in scaled.workload.iter_mut().enumerate() {
         if let Some(arrivals) = &mut source.arrivals {
-            let rate = arrivals.mean_rate() * factor;
+            let rate = arrivals.mean_rate(Time::ZERO, None) * factor;
             *arrivals = arrivals.with_rate_scaled(factor);
             arrivals.check().map_err(|(param, message)| Problem {
                 path: format!("workload.{index}.arrivals.{param}"),
                 message,
             })?;
-            if (arrivals.mean_rate() - rate).abs() > ROUNDING_TOLERANCE * rate {
+            if (arrivals.mean_rate(Time::ZERO, None) - rate).abs() > ROUNDING_TOLERANCE * rate {
                 return Err(problem(format!("workload.{index}.arrivals"), INTERVAL_TOO_SHORT));
             }
         }

@@ -15,7 +15,7 @@ use super::violation::unexpected_violation;
 use serde::{Deserialize, Serialize};
 use std::collections::BTreeMap;
 use switchyard_base::clock::Time;
-use switchyard_scenario::RunConfig;
+use switchyard_scenario::Scenario;
 use switchyard_text::localise;
 use switchyard_world::expect;
 use switchyard_world::world::World;
@@ -60,23 +60,23 @@ pub enum MinimumSearchOutcome {
 
 impl MinimumSearchPlan {
     /// Runs one trial. A fault on a replica that the trial lacks strikes another one of its group.
-    pub fn run(&self, mut base: RunConfig, trial: MinimumSearchTrial) -> MinimumSearchOutcome {
+    pub fn run(&self, mut base: Scenario, trial: MinimumSearchTrial) -> MinimumSearchOutcome {
         let value = trial.value.to_string();
-        if let Err(reason) = base.scenario.retarget_script(&self.path, &value) {
+        if let Err(reason) = base.retarget_script(&self.path, &value) {
             return MinimumSearchOutcome::Invalid(reason);
         }
 
         match base.into_overridden(&[(&self.path, &value)]) {
-            Ok(mut config) => {
-                config.scenario.seed = config.scenario.seed.wrapping_add(trial.seed.into());
-                self.measure(&config).unwrap_or_else(MinimumSearchOutcome::Failed)
+            Ok(mut scenario) => {
+                scenario.seed = scenario.seed.wrapping_add(trial.seed.into());
+                self.measure(&scenario).unwrap_or_else(MinimumSearchOutcome::Failed)
             }
             Err(error) => MinimumSearchOutcome::Invalid(error.to_string()),
         }
     }
 
-    fn measure(&self, config: &RunConfig) -> Result<MinimumSearchOutcome, String> {
-        let mut world = World::from_config(config).map_err(|problem| problem.to_string())?;
+    fn measure(&self, scenario: &Scenario) -> Result<MinimumSearchOutcome, String> {
+        let mut world = World::new(scenario).map_err(|problem| problem.to_string())?;
         if !world.run_with_step_limit(Time::NEVER, STEPS_MAX, &mut ()) {
             return Err(localise!(
                 "a run of the search has at most {STEPS_MAX} steps: let it end earlier",
@@ -85,7 +85,7 @@ impl MinimumSearchPlan {
         }
         world.check_scripts().map_err(|problem| problem.to_string())?;
         let view = world.view();
-        let expectations = expect::check_expectations(&config.scenario, &view, &world);
+        let expectations = expect::check_expectations(&scenario, &view, &world);
         let is_met = expectations.iter().all(expect::ExpectationResult::is_met)
             && unexpected_violation(&world, &expectations).is_none();
         Ok(MinimumSearchOutcome::Ran(

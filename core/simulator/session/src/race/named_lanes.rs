@@ -2,8 +2,8 @@
 //! under several configurations, its lanes.
 
 use super::setting::{check_seeds, keep_compared_policies};
-use super::{Race, RaceError, Setting, lane_configs, settings_from_policies};
-use switchyard_scenario::{Policies, RunConfig};
+use super::{Race, RaceError, Setting, settings_from_policies};
+use switchyard_scenario::{Policies, Scenario};
 
 impl Race {
     /// Creates a race with a lane for each pair of a name and the policies that replace those of
@@ -31,9 +31,9 @@ impl Race {
     /// ```
     ///
     /// # Errors
-    /// Returns an error if the lanes or seeds are invalid, as for [`Race::new`].
+    /// Returns an error if the lanes or seeds are invalid, as for [`Race::from_config`].
     pub fn from_policies(
-        base: &RunConfig,
+        base: &Scenario,
         lanes: &[(&str, Policies)],
         seeds: u32,
     ) -> Result<Self, RaceError> {
@@ -43,14 +43,14 @@ impl Race {
             .cloned()
             .map(|(name, policies)| (Setting { name: name.to_owned(), sets: Vec::new() }, policies))
             .unzip();
-        let mut lanes = lane_configs(base, &unchanged)?;
+        let mut lanes = super::lanes(base, &unchanged)?;
         for ((lane, setting), policies) in
             lanes.iter_mut().zip(settings_from_policies(&policies)).zip(policies)
         {
             // The overrides in `sets` only describe the lane. Applying them would fail for a custom
             // policy.
             lane.setting.sets = setting.sets;
-            lane.config.scenario.policies = policies;
+            lane.scenario.policies = policies;
         }
         // The scenario's scripted inputs must not replace a policy under comparison.
         keep_compared_policies(&mut lanes);

@@ -1,7 +1,7 @@
 //! Finds out whether the seed matters to a race, by trying the next seeds.
 
 use super::results::{SeedEffect, TRIED_SEEDS};
-use super::setting::LaneConfig;
+use super::setting::Lane;
 use switchyard_base::clock::Time;
 use switchyard_scenario::Scenario;
 use switchyard_trace::trace::Fingerprint;
@@ -12,9 +12,9 @@ const STEP_LIMITS: [u64; 2] = [1_000, 100_000];
 /// The largest number of listed tasks for which seeds are tried. Each trial copies them all.
 const LISTED_TASKS_MAX: usize = 20_000;
 
-pub(super) fn measure(lanes: &[LaneConfig]) -> SeedEffect {
+pub(super) fn measure(lanes: &[Lane]) -> SeedEffect {
     let task_count: usize =
-        lanes[0].config.scenario.workload.iter().map(|source| source.tasks.len()).sum();
+        lanes[0].scenario.workload.iter().map(|source| source.tasks.len()).sum();
     if task_count > LISTED_TASKS_MAX {
         return SeedEffect::Unknown;
     }
@@ -37,10 +37,10 @@ pub(super) fn measure(lanes: &[LaneConfig]) -> SeedEffect {
 
 /// Runs `steps` steps of `lane` with a later seed, and returns the fingerprint of their events and
 /// whether the run is finished.
-fn begin_run(lane: &LaneConfig, seed_offset: u64, steps: u64) -> Option<(u64, bool)> {
-    let seed = lane.config.scenario.seed.wrapping_add(seed_offset);
-    let scenario = Scenario { seed, ..lane.config.scenario.clone() };
-    let mut world = World::from_config(&lane.config.with_scenario(scenario)).ok()?;
+fn begin_run(lane: &Lane, seed_offset: u64, steps: u64) -> Option<(u64, bool)> {
+    let seed = lane.scenario.seed.wrapping_add(seed_offset);
+    let scenario = Scenario { seed, ..lane.scenario.clone() };
+    let mut world = World::new(&scenario).ok()?;
     let mut fingerprint = Fingerprint::default();
     let is_finished = world.run_with_step_limit(Time::NEVER, steps, &mut fingerprint);
     Some((fingerprint.value(), is_finished))

@@ -9,7 +9,7 @@ use super::divergence::{Difference, DivergenceDetector};
 use super::goals::Goals;
 use super::metric::{FIRST_WORK_METRIC, RACE_METRICS, RaceMetric};
 use super::pairs::{PairedTasks, PairedTotals};
-use super::setting::{LaneConfig, RaceError};
+use super::setting::{Lane, RaceError};
 use super::work::WorkCounts;
 use std::cell::LazyCell;
 use switchyard_base::clock::Time;
@@ -60,14 +60,14 @@ pub(super) struct SeedOutcome {
 }
 
 impl SeedRun {
-    pub fn new(lanes: &[LaneConfig], seed: u64) -> Result<Self, RaceError> {
-        let runner = |lane: &LaneConfig| {
-            let scenario = Scenario { seed, ..lane.config.scenario.clone() };
-            let world = World::from_config(&lane.config.with_scenario(scenario))
-                .map_err(|problem| RaceError::for_lane(lane, problem))?;
+    pub fn new(lanes: &[Lane], seed: u64) -> Result<Self, RaceError> {
+        let runner = |lane: &Lane| {
+            let scenario = Scenario { seed, ..lane.scenario.clone() };
+            let world =
+                World::new(&scenario).map_err(|problem| RaceError::for_lane(lane, problem))?;
             Ok(LaneRun { world, fingerprint: Fingerprint::default(), is_finished: false })
         };
-        let warm_up = lanes.iter().map(|lane| lane.config.additions.warm_up).max();
+        let warm_up = lanes.iter().map(|lane| lane.scenario.warm_up).max();
 
         Ok(Self {
             runners: lanes.iter().map(runner).collect::<Result<_, _>>()?,
@@ -78,7 +78,7 @@ impl SeedRun {
     }
 
     /// Advances each lane by about `steps` steps, and returns whether all lanes are finished.
-    pub fn advance(&mut self, lanes: &[LaneConfig], steps: u64) -> Result<bool, RaceError> {
+    pub fn advance(&mut self, lanes: &[Lane], steps: u64) -> Result<bool, RaceError> {
         let Some(leader) = self.runners.iter().position(|runner| !runner.is_finished) else {
             return Ok(true);
         };
@@ -165,26 +165,21 @@ impl SeedRun {
     }
 
     /// Returns the finished fraction of this seed's runs, from 0 to 1.
-    pub fn progress(&self, lanes: &[LaneConfig]) -> f64 {
+    pub fn progress(&self, lanes: &[Lane]) -> f64 {
         let fractions = self.runners.iter().zip(lanes).map(|(runner, lane)| {
-            if runner.is_finished { 1.0 } else { progress_of(&runner.world, &lane.config.scenario) }
+            if runner.is_finished { 1.0 } else { progress_of(&runner.world, &lane.scenario) }
         });
         fractions.sum::<f64>() / lanes.len() as f64
     }
 
-    pub fn outcome(
-        &self,
-        lanes: &[LaneConfig],
-        added: &[ComparedMetric],
-        goals: &Goals,
-    ) -> SeedOutcome {
-        let lane_metrics = |(runner, lane): (&LaneRun, &LaneConfig)| {
+    pub fn outcome(&self, lanes: &[Lane], added: &[ComparedMetric], goals: &Goals) -> SeedOutcome {
+        let lane_metrics = |(runner, lane): (&LaneRun, &Lane)| {
             let metrics = runner.world.metrics();
             let tally = runner.world.tally();
             // `undone` is all work that was not completed; `stuck` is the part that waits while
             // nothing runs.
             let WorkCounts { offered, undone, in_flight, stuck, .. } =
-                WorkCounts::at_end(&metrics, &tally, lane.config.scenario.until);
+                WorkCounts::at_end(&metrics, &tally, lane.scenario.until);
             let work = [offered, undone, in_flight, stuck].map(Some);
             let measure = |metric: &RaceMetric| metric.measure(&runner.world, &metrics, &tally);
             let view = LazyCell::new(|| runner.world.view());

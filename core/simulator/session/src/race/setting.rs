@@ -6,7 +6,7 @@ use std::collections::BTreeMap;
 use std::fmt;
 use std::ops::RangeInclusive;
 use switchyard_scenario::{
-    BatchJob, Input, Policies, Problem, RunConfig, Scenario, Source, Step, override_pairs,
+    BatchJob, Input, Policies, Problem, Scenario, Source, Step, override_pairs,
 };
 use switchyard_text::{localise, phrase};
 
@@ -35,16 +35,6 @@ pub struct Lane {
     pub scenario: Scenario,
 }
 
-/// A lane with its full configuration, including the scenario keys added after 0.1.0.
-#[derive(Clone, Debug, PartialEq)]
-#[non_exhaustive]
-pub struct LaneConfig {
-    /// The lane's name and overrides.
-    pub setting: Setting,
-    /// The configuration with the overrides applied.
-    pub config: RunConfig,
-}
-
 /// An error that prevents a race from running.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct RaceError {
@@ -62,7 +52,7 @@ impl RaceError {
         }
     }
 
-    pub(super) fn for_lane(lane: &LaneConfig, problem: Problem) -> Self {
+    pub(super) fn for_lane(lane: &Lane, problem: Problem) -> Self {
         Self { lane: lane.setting.name.clone(), problem }
     }
 }
@@ -85,28 +75,8 @@ impl std::error::Error for RaceError {}
 ///
 /// # Errors
 /// Returns an error if there are too few or too many lanes, if a setting does not fit the scenario,
-/// if it would change the tasks, the seed or the end time, or if it sets a key added after 0.1.0.
+/// or if it would change the tasks, the seed or the end time.
 pub fn lanes(base: &Scenario, settings: &[Setting]) -> Result<Vec<Lane>, RaceError> {
-    let lane = |LaneConfig { setting, config }| {
-        // The `additions` are the scenario keys added after the first release.
-        if config.additions.is_empty() {
-            Ok(Lane { setting, scenario: config.scenario })
-        } else {
-            Err(RaceError::for_race(phrase!(
-                "a lane sets a key that is not supported here",
-                "有一条赛道设置了这里不支持的字段"
-            )))
-        }
-    };
-    lane_configs(&base.clone().into(), settings)?.into_iter().map(lane).collect()
-}
-
-/// Returns the lanes like [`lanes`], including the scenario keys added after 0.1.0.
-///
-/// # Errors
-/// Returns an error if the settings are invalid, as for [`lanes`], except that all keys are
-/// accepted.
-pub fn lane_configs(base: &RunConfig, settings: &[Setting]) -> Result<Vec<LaneConfig>, RaceError> {
     if !LANE_COUNT_RANGE.contains(&settings.len()) {
         let min = LANE_COUNT_RANGE.start();
         let max = LANE_COUNT_RANGE.end();
@@ -117,11 +87,11 @@ pub fn lane_configs(base: &RunConfig, settings: &[Setting]) -> Result<Vec<LaneCo
         )));
     }
 
-    let base = base.with_scenario(Scenario { expect: BTreeMap::new(), ..base.scenario.clone() });
+    let base = Scenario { expect: BTreeMap::new(), ..base.clone() };
     let lane = |setting: &Setting| {
         let overrides = override_pairs(&setting.sets);
         let problem = |problem| RaceError { lane: setting.name.clone(), problem };
-        let config = if overrides.is_empty() {
+        let scenario = if overrides.is_empty() {
             base.check().map(|()| base.clone()).map_err(problem)?
         } else {
             base.clone()
@@ -129,16 +99,14 @@ pub fn lane_configs(base: &RunConfig, settings: &[Setting]) -> Result<Vec<LaneCo
                 .map_err(|error| problem(Problem { path: error.path, message: error.message }))?
         };
 
-        let scenario = &config.scenario;
-        let base_scenario = &base.scenario;
         let checks = [
-            ("workload", has_same_tasks(&config, &base)),
-            ("batch.jobs", jobs(scenario) == jobs(base_scenario)),
-            ("seed", scenario.seed == base_scenario.seed),
-            ("until", scenario.until == base_scenario.until),
+            ("workload", has_same_tasks(&scenario, &base)),
+            ("batch.jobs", jobs(&scenario) == jobs(&base)),
+            ("seed", scenario.seed == base.seed),
+            ("until", scenario.until == base.until),
         ];
         match checks.iter().find(|(_, is_equal)| !is_equal) {
-            None => Ok(LaneConfig { setting: setting.clone(), config }),
+            None => Ok(Lane { setting: setting.clone(), scenario }),
             Some((path, _)) => {
                 let message = phrase!(
                     "the lanes of a race have the same tasks for the same time: set this for all \
@@ -174,28 +142,29 @@ fn disambiguate_name(setting: &mut Setting, all: &[Setting]) {
 
 /// Returns whether two workloads have the same requests and calls. They may differ in how these are
 /// served: in the replicas, threads, policies and caches of a tier, and in how calls are made.
-fn has_same_tasks(a: &RunConfig, b: &RunConfig) -> bool {
-    let tasks = |config: &RunConfig, index: usize| {
-        let source = config.scenario.workload[index].clone();
-        // A key of a tier gives a source its one client.
-        let clients = source.clients.or(Some(1));
-        Source { clients, nodes: Vec::new(), timeout: None, retry: None, ..source }
-    };
-    let calls = |config: &RunConfig, index| {
-        let calls = config.additions.calls(&config.scenario, index).into_iter();
-        calls.map(|call| (call.class, call.probability))
+fn has_same_tasks(a: &Scenario, b: &Scenario) -> bool {
+    let tasks = |scenario: &Scenario, index: usize| {
+        let source = scenario.workload[index].clone().without_tier_keys();
+        Source {
+            // A key of a tier gives a source its one client.
+            clients: source.clients.or(Some(1)),
+            calls: None,
+            nodes: None,
+            timeout: None,
+            retry: None,
+            holds_worker: false,
+            served_by: None,
+            ..source
+        }
     };
     let is_same = |index: usize| {
-        let [added_a, added_b] = [a, b].map(|config| config.additions.source(index));
-        tasks(a, index) == tasks(b, index)
-            && calls(a, index).eq(calls(b, index))
-            && added_a.arrivals == added_b.arrivals
-            && added_a.service == added_b.service
-            && added_a.patience == added_b.patience
-            && added_a.tasks == added_b.tasks
+        let [calls_a, calls_b] = [a, b].map(|scenario| {
+            scenario.calls_of(index).iter().map(|call| (&call.class, call.probability))
+        });
+        tasks(a, index) == tasks(b, index) && calls_a.eq(calls_b)
     };
-    let count = a.scenario.workload.len();
-    count == b.scenario.workload.len() && (0..count).all(is_same)
+    let count = a.workload.len();
+    count == b.workload.len() && (0..count).all(is_same)
 }
 
 fn jobs(scenario: &Scenario) -> Option<&[BatchJob]> {
@@ -294,14 +263,12 @@ impl Setting {
 /// Removes the scripted inputs and the actions of alarms that would replace a policy under
 /// comparison, except for those that a lane sets itself. Each of `lanes` is a setting with the
 /// configuration that results from it.
-pub fn remove_policy_changes(lanes: &mut [(&Setting, &mut RunConfig)]) {
+pub fn remove_policy_changes(lanes: &mut [(&Setting, &mut Scenario)]) {
     let differences = REPLACEABLE.map(|Replaceable { is_equal, .. }| {
-        lanes
-            .windows(2)
-            .any(|pair| !is_equal(&pair[0].1.scenario.policies, &pair[1].1.scenario.policies))
+        lanes.windows(2).any(|pair| !is_equal(&pair[0].1.policies, &pair[1].1.policies))
     });
 
-    for (setting, config) in lanes {
+    for (setting, scenario) in lanes {
         // Returns whether the lanes differ in the compared policy that `step` replaces, if any.
         let find_difference = |step: &Step| {
             let index = REPLACEABLE.iter().position(|policy| (policy.is_replaced)(&step.input))?;
@@ -312,14 +279,14 @@ pub fn remove_policy_changes(lanes: &mut [(&Setting, &mut RunConfig)]) {
         };
 
         let mut count = 0;
-        config.scenario.script.retain(|step| {
+        scenario.script.retain(|step| {
             count += 1;
             find_difference(step).is_none() || setting.sets_step(count - 1)
         });
 
         // A lane that sets its alarms puts their actions under comparison.
         if !setting.overrides_path("alarms") {
-            for alarm in &mut config.scenario.alarms {
+            for alarm in &mut scenario.alarms {
                 alarm.then.retain(|step| find_difference(step) != Some(true));
             }
         }
@@ -327,9 +294,9 @@ pub fn remove_policy_changes(lanes: &mut [(&Setting, &mut RunConfig)]) {
 }
 
 /// Applies [`remove_policy_changes`] to the lanes of a race.
-pub(super) fn keep_compared_policies(lanes: &mut [LaneConfig]) {
+pub(super) fn keep_compared_policies(lanes: &mut [Lane]) {
     let mut lanes: Vec<_> =
-        lanes.iter_mut().map(|lane| (&lane.setting, &mut lane.config)).collect();
+        lanes.iter_mut().map(|lane| (&lane.setting, &mut lane.scenario)).collect();
     remove_policy_changes(&mut lanes);
 }
 

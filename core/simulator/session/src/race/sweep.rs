@@ -10,12 +10,12 @@ use super::curves::{Curves, LaneAtLoad, LoadPoint};
 use super::goals::Goals;
 use super::load::{factor_for_load, model_load, scale_arrivals};
 use super::seed_run::progress_of;
-use super::setting::{self, LaneConfig, RaceError, Setting};
+use super::setting::{self, Lane, RaceError, Setting};
 use super::work::WorkCounts;
 use std::ops::RangeInclusive;
 use switchyard_base::clock::Time;
 use switchyard_scenario::model::Model;
-use switchyard_scenario::{Problem, RunConfig, Scenario};
+use switchyard_scenario::{Problem, Scenario};
 use switchyard_text::{localise, phrase};
 use switchyard_trace::predicate::Facts;
 use switchyard_world::world::World;
@@ -30,7 +30,7 @@ const LOADS: RangeInclusive<f64> = 0.001..=10.0;
 
 /// A load sweep that the caller advances incrementally.
 pub struct Sweep {
-    lanes: Vec<LaneConfig>,
+    lanes: Vec<Lane>,
     /// The loads ρ to run, in ascending order.
     rhos: Vec<f64>,
     curves: Curves,
@@ -117,29 +117,16 @@ impl Sweep {
     /// Creates a sweep with a run for each load, seed and lane.
     ///
     /// # Errors
-    /// Returns an error if [`super::Race::new`] would, or if the scenario's load cannot be scaled.
+    /// Returns an error if [`super::Race::from_config`] would, or if the scenario's load cannot be scaled.
     pub fn new(
         base: &Scenario,
         settings: &[Setting],
         rhos: Vec<f64>,
         seeds: u32,
     ) -> Result<Self, RaceError> {
-        Self::from_config(&base.clone().into(), settings, rhos, seeds)
-    }
-
-    /// Creates a sweep from a `RunConfig`, including the scenario keys added after 0.1.0.
-    ///
-    /// # Errors
-    /// Returns an error if the lanes, loads or seeds are invalid, as for [`Sweep::new`].
-    pub fn from_config(
-        base: &RunConfig,
-        settings: &[Setting],
-        rhos: Vec<f64>,
-        seeds: u32,
-    ) -> Result<Self, RaceError> {
         setting::check_seeds(seeds)?;
-        let lanes = setting::lane_configs(base, settings)?;
-        model_load(&Model::new(&lanes[0].config))
+        let lanes = setting::lanes(base, settings)?;
+        model_load(&Model::new(&lanes[0].scenario))
             .map_err(|problem| RaceError { lane: String::new(), problem })?;
         let rhos = check_loads(rhos)?;
         let names = lanes.iter().map(|lane| lane.setting.name.clone()).collect();
@@ -190,7 +177,7 @@ impl Sweep {
         let execute_run = |run: usize, on_progress: &dyn Fn(f64)| {
             let mut world = create_world(lanes, rhos, seeds, run)?;
             while !world.run_with_step_limit(Time::NEVER, super::PROGRESS_STEPS, &mut ()) {
-                on_progress(progress_of(&world, &lanes[run % lanes.len()].config.scenario));
+                on_progress(progress_of(&world, &lanes[run % lanes.len()].scenario));
             }
             let meets_goals = !goals.is_empty()
                 && goals.check(&world.view(), &world).iter().all(|goal| goal.is_met());
@@ -220,8 +207,7 @@ impl Sweep {
     /// Returns the finished fraction of the sweep, from 0 to 1.
     pub fn progress(&self) -> f64 {
         let lane = &self.lanes[self.run % self.lanes.len()];
-        let current =
-            self.world.as_ref().map_or(0.0, |world| progress_of(world, &lane.config.scenario));
+        let current = self.world.as_ref().map_or(0.0, |world| progress_of(world, &lane.scenario));
         (self.run as f64 + current)
             / (self.rhos.len() * self.curves.seeds as usize * self.lanes.len()) as f64
     }
@@ -254,12 +240,7 @@ impl Sweep {
 }
 
 /// Creates the world for the run with index `run`.
-fn create_world(
-    lanes: &[LaneConfig],
-    rhos: &[f64],
-    seeds: u32,
-    run: usize,
-) -> Result<World, RaceError> {
+fn create_world(lanes: &[Lane], rhos: &[f64], seeds: u32, run: usize) -> Result<World, RaceError> {
     let lane = &lanes[run % lanes.len()];
     let run = run / lanes.len();
     let seed = run % seeds as usize;
@@ -274,24 +255,13 @@ fn create_world(
         )
     };
 
-    let factor = factor_for_load(&Model::new(&lanes[0].config), rho).map_err(at_rho)?;
-    let scaled = scale_arrivals(&lane.config.scenario, factor).map_err(at_rho)?;
-    let mut config = lane.config.clone();
-    config.scenario.seed = scaled.seed.wrapping_add(seed as u64);
-    // `RunConfig::with_scenario` would assume that the workload's sources were reordered if a
-    // scaled one equalled an unscaled one, so edit each in place.
-    for (index, scaled_source) in scaled.workload.into_iter().enumerate() {
-        config.edit_source(index, |source, added| {
-            *source = scaled_source;
-            if let Some(table) = &mut added.arrivals {
-                table.scale(factor);
-            }
-        });
-    }
-    World::from_config(&config).map_err(at_rho)
+    let factor = factor_for_load(&Model::new(&lanes[0].scenario), rho).map_err(at_rho)?;
+    let mut scenario = scale_arrivals(&lane.scenario, factor).map_err(at_rho)?;
+    scenario.seed = scenario.seed.wrapping_add(seed as u64);
+    World::new(&scenario).map_err(at_rho)
 }
 
-fn outcome(world: &World, lane: &LaneConfig) -> Result<Outcome, RaceError> {
+fn outcome(world: &World, lane: &Lane) -> Result<Outcome, RaceError> {
     // Fail if a policy script stopped the run early.
     world.check_scripts().map_err(|problem| RaceError::for_lane(lane, problem))?;
     let metrics = world.metrics();
@@ -302,7 +272,7 @@ fn outcome(world: &World, lane: &LaneConfig) -> Result<Outcome, RaceError> {
         None => (metrics.all.tasks > 0).then_some(metrics.all.turnaround),
     };
     let values = [times.map(|times| times.mean), times.map(|times| times.p99)];
-    let work = WorkCounts::at_end(&metrics, &task_counts, lane.config.scenario.until)
+    let work = WorkCounts::at_end(&metrics, &task_counts, lane.scenario.until)
         .with_final_metrics(&|key| Facts::metric(world, key));
     Ok((task_counts.completed, values, work, metrics.clients().is_some()))
 }

@@ -7,7 +7,7 @@ use super::estimate::Estimate;
 use super::metric::{FIRST_WORK_METRIC, RACE_METRICS};
 use super::metric_row::{MetricRow, present};
 use super::seed_run::{NamedDifference, SeedOutcome};
-use super::setting::{LaneConfig, Setting};
+use super::setting::{Lane, Setting};
 use super::work::{WorkCounts, shortfalls};
 
 /// The results of a race.
@@ -79,8 +79,8 @@ impl Row {
 }
 
 impl Table {
-    pub(super) fn new(lanes: &[LaneConfig], outcomes: &[SeedOutcome]) -> Self {
-        let row = |(index, lane): (usize, &LaneConfig)| Row {
+    pub(super) fn new(lanes: &[Lane], outcomes: &[SeedOutcome]) -> Self {
+        let row = |(index, lane): (usize, &Lane)| Row {
             setting: lane.setting.clone(),
             figures: (0..RACE_METRICS.len())
                 .map(|metric| {

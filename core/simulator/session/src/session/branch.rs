@@ -8,7 +8,7 @@ use super::tree::BranchId;
 use std::rc::Rc;
 use switchyard_base::clock::Time;
 use switchyard_base::ids::Seq;
-use switchyard_scenario::{Problem, RunConfig, Step};
+use switchyard_scenario::{Problem, Scenario, Step};
 use switchyard_trace::trace::{DecisionCandidate, Event, Fingerprint, Sink, Trace};
 use switchyard_world::view::{Span, View};
 use switchyard_world::world::{CutLog, World};
@@ -37,8 +37,8 @@ pub(super) struct Snapshot {
 
 impl Snapshot {
     /// Creates the initial state for `config`.
-    pub fn start(config: &RunConfig) -> Result<Self, Problem> {
-        let world = crate::start::create_world(config)?;
+    pub fn start(scenario: &Scenario) -> Result<Self, Problem> {
+        let world = crate::start::create_world(scenario)?;
         Ok(Self { world, fingerprint: Fingerprint::default(), is_past_step: false })
     }
 

@@ -11,7 +11,7 @@ use super::{EVENTS_MAX, Session};
 use std::collections::VecDeque;
 use std::rc::Rc;
 use switchyard_base::clock::Time;
-use switchyard_scenario::{Input, RunConfig, Step};
+use switchyard_scenario::{Input, Scenario, Step};
 
 /// The maximum number of actions that can be undone. The oldest is dropped first.
 pub const UNDO_MAX: usize = 100;
@@ -68,7 +68,7 @@ impl UndoHistory {
 pub(super) struct SessionSpec {
     /// The run's ID. Each replacement of the scenario gets a new one.
     pub run: u32,
-    pub config: Rc<RunConfig>,
+    pub scenario: Rc<Scenario>,
     pub branches: Vec<BranchSpec>,
     pub current: BranchId,
     pub position: Position,
@@ -147,7 +147,7 @@ impl Session {
         };
         SessionSpec {
             run: self.run_id,
-            config: Rc::clone(&self.config),
+            scenario: Rc::clone(&self.scenario),
             branches: self.branches.iter().map(to_branch_spec).collect(),
             current: self.branch(),
             position: self.snapshot.position(),
@@ -159,7 +159,7 @@ impl Session {
         let mut available: Vec<_> = self.history.retired_branches.drain(..).collect();
         available.extend(old.into_iter().map(|branch| (self.run_id, branch)));
         self.run_id = spec.run;
-        self.set_config(spec.config);
+        self.set_scenario(spec.scenario);
 
         // Claim all unchanged branches first, before any of the others is rebuilt.
         let mut take = |branch_spec: &BranchSpec| {
@@ -218,7 +218,7 @@ impl Session {
                 branch
             }
             None => {
-                let start = Snapshot::start(&self.config)
+                let start = Snapshot::start(&self.scenario)
                     .expect("the session has already started from this configuration");
                 let mut branch = Branch::new(branch_spec.id, revision, start, self.events_max);
                 branch.inputs.clone_from(&branch_spec.inputs);

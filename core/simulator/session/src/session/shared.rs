@@ -9,7 +9,7 @@ use std::fmt;
 use std::rc::Rc;
 use switchyard_base::clock::Time;
 use switchyard_base::ids::Seq;
-use switchyard_scenario::{Problem, RunConfig, Scenario, Step};
+use switchyard_scenario::{Problem, Scenario, Step};
 use switchyard_text::localise;
 use switchyard_trace::trace::Fingerprint;
 
@@ -166,16 +166,16 @@ impl Session {
     /// Returns an error if the scenario is invalid, if an input is at time 0, or if reaching `at`
     /// takes too many steps.
     pub fn with_tree(scenario: Scenario, tree: BranchTree, at: Time) -> Result<Self, Problem> {
-        Self::from_config_and_tree(scenario.into(), tree, at, OPENING_STEPS_MAX)
+        Self::from_tree(scenario.into(), tree, at, OPENING_STEPS_MAX)
     }
 
-    pub(crate) fn from_config_and_tree(
-        config: RunConfig,
+    pub(crate) fn from_tree(
+        scenario: Scenario,
         tree: BranchTree,
         at: Time,
         steps_max: u64,
     ) -> Result<Self, Problem> {
-        let mut session = Self::from_config(config)?;
+        let mut session = Self::new(scenario)?;
         // An input follows an already simulated microsecond, so none can be at time zero.
         if let Some(position) = tree
             .branches
@@ -203,11 +203,11 @@ impl Session {
         let branches = branches.collect::<Vec<_>>();
 
         session.next_ids = NextIds { branch: id(branches.len()).0, ..session.next_ids };
-        let config = Rc::clone(&session.config);
+        let scenario = Rc::clone(&session.scenario);
         let position = Position { steps: 0, now: Time::ZERO };
         session.restore_spec(SessionSpec {
             run: session.run_id,
-            config,
+            scenario,
             branches,
             current: id(tree.present),
             position,

@@ -2,7 +2,7 @@
 
 use super::Session;
 use switchyard_base::clock::Duration;
-use switchyard_scenario::model::{Model, ServiceModel};
+use switchyard_scenario::model::Model;
 use switchyard_scenario::{Input, Submit};
 
 impl Session {
@@ -17,7 +17,7 @@ impl Session {
 
     /// Returns a write whose letter follows from the number of writes in the script and the inputs.
     fn next_write(&self) -> Option<Input> {
-        let steps = self.model.script().iter().chain(self.inputs());
+        let steps = self.model.script.iter().chain(self.inputs());
         let write_count = steps.filter(|step| matches!(step.input, Input::Write(_))).count();
         ('a'..='z').cycle().nth(write_count).map(Input::Write)
     }
@@ -26,11 +26,10 @@ impl Session {
 /// Returns the input that submits one task like those of the first source of `model`.
 pub(crate) fn typical_submit(model: &Model) -> Option<Input> {
     let source = model.sources().next()?;
-    let mean_work = source.service().map(ServiceModel::mean);
-    let work =
-        mean_work.or(source.tasks().first().map(|task| task.work)).unwrap_or(Duration::SECOND);
+    let mean_work = source.service.as_ref().map(|time| time.mean());
+    let work = mean_work.or(source.tasks.first().map(|task| task.work)).unwrap_or(Duration::SECOND);
     Some(Input::Submit(Submit {
-        class: source.class().to_owned(),
+        class: source.class.to_owned(),
         count: 1,
         work,
         ..Submit::default()

@@ -8,7 +8,7 @@ use std::rc::Rc;
 use switchyard_base::clock::{Duration, Time};
 use switchyard_base::hint;
 use switchyard_base::ids::Seq;
-use switchyard_scenario::{Input, Problem, RunConfig, Scenario, Step};
+use switchyard_scenario::{Input, Problem, Scenario, Step};
 use switchyard_text::localise;
 
 /// The maximum number of branches in a session. The oldest that is not the root, current or
@@ -49,7 +49,8 @@ impl Session {
     /// # Errors
     /// Returns an error if the input is not possible now, or would be invalid in the scenario's
     /// script. The session is then unchanged.
-    pub fn apply_input(&mut self, input: Input) -> Result<Seq, ActionRejected> {
+    pub fn apply_input(&mut self, mut input: Input) -> Result<Seq, ActionRejected> {
+        self.scenario().resolve(&mut input);
         let now = self.now();
         let mut advanced = self.snapshot.clone();
         self.branches[self.current].advance(&mut advanced, now, u64::MAX);
@@ -170,16 +171,7 @@ impl Session {
     /// # Errors
     /// Returns an error if the scenario is invalid. The session is then unchanged.
     pub fn replace_scenario(&mut self, scenario: Scenario) -> Result<(), Problem> {
-        self.replace_config(scenario.into())
-    }
-
-    /// Replaces the scenario like [`Session::replace_scenario`], including the settings that only a
-    /// `RunConfig` can hold.
-    ///
-    /// # Errors
-    /// Returns an error if the configuration is invalid. The session is then unchanged.
-    pub fn replace_config(&mut self, config: RunConfig) -> Result<(), Problem> {
-        let snapshot = Snapshot::start(&config)?;
+        let snapshot = Snapshot::start(&scenario)?;
         self.push_undo(UserAction::Edited);
         self.compare(None);
         // A new revision number tells caches that this is a different history.
@@ -194,7 +186,7 @@ impl Session {
         self.run_id = self.next_ids.run;
         self.next_ids.run += 1;
         self.next_ids.branch = self.next_ids.branch.max(1);
-        self.set_config(Rc::new(config));
+        self.set_scenario(Rc::new(scenario));
         self.current = 0;
         self.snapshot = snapshot;
         Ok(())
@@ -210,7 +202,7 @@ impl Session {
         let past = self.inputs().iter().filter(|earlier| earlier.at < step.at);
         let mut inputs: Vec<_> = past.cloned().collect();
         inputs.push(step);
-        self.config_with_inputs(&inputs)
+        self.scenario_with_inputs(&inputs)
             .check()
             .map_err(|problem| ActionRejected(hint::truncate_chars(&problem.message, REASON_MAX)))
     }

@@ -1,15 +1,13 @@
 //! Tests that each built-in scenario is valid and meets its own expectations.
 
-use switchyard_scenario::{RUN_METRICS, RunConfig, Scenario};
-use switchyard_session::builtin::{
-    ALL_SCENARIOS, ALL_TITLES, SCENARIOS, TITLES, key_of, key_of_config, origin_of, scenario,
-};
+use switchyard_scenario::{RUN_METRICS, Scenario};
+use switchyard_session::builtin::{SCENARIOS, TITLES, key_of, origin_of, scenario};
 use switchyard_trace::trace::Fingerprint;
 use switchyard_world::expect::{check_expectations, metric_value};
 use switchyard_world::world::World;
 
-fn run_to_end(config: &RunConfig) -> World {
-    let mut world = World::from_config(config).expect("built-in scenarios are sound");
+fn run_to_end(scenario: &Scenario) -> World {
+    let mut world = World::new(scenario).expect("built-in scenarios are sound");
     let until = world.end_time();
     world.run(until, &mut Fingerprint::default());
     world
@@ -17,17 +15,17 @@ fn run_to_end(config: &RunConfig) -> World {
 
 #[test]
 fn builtin_scenarios_are_valid_and_meet_their_expectations() {
-    assert_eq!(ALL_SCENARIOS.len(), ALL_TITLES.len());
-    for ((key, text), listed) in ALL_SCENARIOS.iter().zip(ALL_TITLES) {
-        let parsed = RunConfig::parse(text).unwrap_or_else(|error| panic!("{key}: {error}"));
-        assert_eq!((*key, parsed.scenario.title.as_str()), *listed);
-        assert!(!parsed.scenario.title.is_empty(), "{key} tells what it shows");
-        assert!(parsed.scenario.summary.ends_with('.'), "{key} tells what it shows");
-        assert!(!parsed.scenario.expect.is_empty(), "{key} makes claims");
-        assert_eq!(key_of_config(&parsed), Some(*key));
-        assert_eq!(RunConfig::parse(&parsed.to_yaml()).as_ref(), Ok(&parsed), "{key} reads back");
+    assert_eq!(SCENARIOS.len(), TITLES.len());
+    for ((key, text), listed) in SCENARIOS.iter().zip(TITLES) {
+        let parsed = Scenario::parse(text).unwrap_or_else(|error| panic!("{key}: {error}"));
+        assert_eq!((*key, parsed.title.as_str()), *listed);
+        assert!(!parsed.title.is_empty(), "{key} tells what it shows");
+        assert!(parsed.summary.ends_with('.'), "{key} tells what it shows");
+        assert!(!parsed.expect.is_empty(), "{key} makes claims");
+        assert_eq!(key_of(&parsed), Some(*key));
+        assert_eq!(Scenario::parse(&parsed.to_yaml()).as_ref(), Ok(&parsed), "{key} reads back");
         let world = run_to_end(&parsed);
-        let unmet: Vec<_> = check_expectations(&parsed.scenario, &world.view(), &world)
+        let unmet: Vec<_> = check_expectations(&parsed, &world.view(), &world)
             .into_iter()
             .filter(|expectation| !expectation.is_met())
             .collect();
@@ -37,7 +35,7 @@ fn builtin_scenarios_are_valid_and_meet_their_expectations() {
 
 #[test]
 fn released_tables_list_exactly_the_scenarios_that_released_readers_accept() {
-    for (entry @ (key, text), title) in ALL_SCENARIOS.iter().zip(ALL_TITLES) {
+    for (entry @ (key, text), title) in SCENARIOS.iter().zip(TITLES) {
         let is_listed = SCENARIOS.contains(entry);
         assert_eq!(TITLES.contains(title), is_listed, "{key}");
         assert_eq!(Scenario::parse(text).is_ok(), is_listed, "{key}");
@@ -91,7 +89,7 @@ fn every_metric_allowed_in_expectations_has_a_value() {
     for name in names {
         assert!(metric_value(&view, &name).is_some(), "{name}");
         let expectation_yaml = format!("expect:\n  {name}: {{min: 0}}\n");
-        let (_, playground_yaml) = ALL_SCENARIOS[0];
+        let (_, playground_yaml) = SCENARIOS[0];
         let text = playground_yaml
             .split("expect:")
             .next()

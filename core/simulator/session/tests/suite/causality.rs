@@ -43,7 +43,7 @@ fn a_placed_task_leads_back_to_its_arrival() {
 #[test]
 fn task_submitted_by_the_user_leads_back_to_the_user_input() {
     let mut session = run("playground", 5);
-    let class = session.config().scenario.workload[0].class.clone();
+    let class = session.scenario().workload[0].class.clone();
     let submit = Submit { class, count: 1, work: Duration::from_secs(1), ..Submit::default() };
     let first = session.apply_input(Input::Submit(submit)).unwrap();
     session.seek(Time(8_000_000));

@@ -733,7 +733,7 @@ fn a_session_goes_back_over_an_update() {
         .unwrap();
     session.seek(Time(60_000_000));
     assert_eq!(session.view().services[0].ready, 4);
-    let mut replay = Session::from_config(session.to_config()).unwrap();
+    let mut replay = Session::new(session.to_scenario()).unwrap();
     replay.seek(Time(60_000_000));
     assert_eq!(replay.fingerprint(), session.fingerprint());
 }

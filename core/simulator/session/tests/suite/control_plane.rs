@@ -259,7 +259,7 @@ fn a_session_goes_back_over_an_election() {
     assert_eq!(session.view(), before);
     session.seek(Time(4_000_000));
     assert_eq!(session.view(), after);
-    let mut replay = Session::from_config(session.to_config()).unwrap();
+    let mut replay = Session::new(session.to_scenario()).unwrap();
     replay.seek(Time(4_000_000));
     assert_eq!(replay.fingerprint(), session.fingerprint());
 }

@@ -1,16 +1,16 @@
 //! Tests of the input `set_load`, and of the queueing time by which two runs are compared.
 
 use switchyard_base::clock::{Duration, Time};
-use switchyard_scenario::{Input, Intervention, RunConfig};
+use switchyard_scenario::{Input, LoadChange, Scenario, from_text};
 use switchyard_session::link::RunLink;
 use switchyard_session::session::Session;
 use switchyard_trace::trace::EventKind;
 
-fn config(workload: &str, script: &str) -> Result<RunConfig, String> {
+fn scenario(workload: &str, script: &str) -> Result<Scenario, String> {
     let text = format!(
         "{{version: 1, until: 400s, nodes: [{{count: 4}}], workload: [{workload}], script: [{script}]}}"
     );
-    RunConfig::parse(&text).map_err(|error| error.to_string())
+    Scenario::parse(&text).map_err(|error| error.to_string())
 }
 
 fn source(arrivals: &str) -> String {
@@ -18,8 +18,8 @@ fn source(arrivals: &str) -> String {
 }
 
 /// Returns the time in seconds, the class and the work of every task of a whole run.
-fn arrivals(config: RunConfig) -> Vec<(f64, u16, Duration)> {
-    let mut session = Session::from_config(config).unwrap();
+fn arrivals(scenario: Scenario) -> Vec<(f64, u16, Duration)> {
+    let mut session = Session::new(scenario).unwrap();
     session.seek(Time::NEVER);
     assert_eq!(session.trace().first_seq().0, 0, "the trace has lost events");
 
@@ -49,8 +49,8 @@ fn every_arrival_process_scales_its_rate_and_keeps_the_sizes_of_its_tasks() {
     let script = "{at: 100s, set_load: {percent: 300}}, {at: 200s, set_load: {percent: 50}}, \
                   {at: 300s, set_load: {percent: 100}}";
     for process in processes {
-        let plain = arrivals(config(&source(process), "").unwrap());
-        let scaled = arrivals(config(&source(process), script).unwrap());
+        let plain = arrivals(scenario(&source(process), "").unwrap());
+        let scaled = arrivals(scenario(&source(process), script).unwrap());
         for (from, expected) in [(0.0, 1_000.0), (100.0, 3_000.0), (200.0, 500.0), (300.0, 1_000.0)]
         {
             let ratio = count(&scaled, from, from + 100.0) / expected;
@@ -63,7 +63,7 @@ fn every_arrival_process_scales_its_rate_and_keeps_the_sizes_of_its_tasks() {
 #[test]
 fn the_gap_that_has_begun_is_scaled_too() {
     let script = "{at: 15s, set_load: {percent: 500}}";
-    let tasks = arrivals(config(&source("{deterministic: {every: 10s}}"), script).unwrap());
+    let tasks = arrivals(scenario(&source("{deterministic: {every: 10s}}"), script).unwrap());
     let times: Vec<_> = tasks.iter().take(4).map(|(at, ..)| *at).collect();
     assert_eq!(times, [10.0, 16.0, 18.0, 20.0]);
 }
@@ -74,7 +74,7 @@ fn a_higher_load_keeps_the_start_the_end_the_limit_and_the_pauses_of_a_source() 
     let bounded = |keys: &str| {
         let source =
             format!("{{arrivals: {{poisson: {{rate: 1}}}}, service: {{fixed: 1ms}}, {keys}}}");
-        arrivals(config(&source, script).unwrap())
+        arrivals(scenario(&source, script).unwrap())
     };
     let tasks = bounded("start: 50s, end: 60s");
     assert_eq!(count(&tasks, 50.0, 60.1), tasks.len() as f64);
@@ -82,7 +82,7 @@ fn a_higher_load_keeps_the_start_the_end_the_limit_and_the_pauses_of_a_source() 
     assert_eq!(bounded("limit: 30").len(), 30);
 
     let table = "{table: [{at: 0s, rate: 0}, {at: 20s, rate: 1}, {at: 30s, rate: 0}]}";
-    let tasks = arrivals(config(&source(table), script).unwrap());
+    let tasks = arrivals(scenario(&source(table), script).unwrap());
     assert_eq!(count(&tasks, 20.0, 30.0), tasks.len() as f64);
     assert!((70..130).contains(&tasks.len()), "{}", tasks.len());
 }
@@ -93,9 +93,9 @@ fn a_bursty_source_that_was_nearly_silent_resumes_within_a_pause() {
     let script = "{at: 0s, set_load: {percent: 1}}, {at: 100s, set_load: {percent: 100}}";
     let mut total_delay = 0.0;
     for seed in 0..40 {
-        let mut config = config(&bursty, script).unwrap();
-        config.scenario.seed = seed;
-        let first = arrivals(config).into_iter().find(|(at, ..)| *at >= 100.0).unwrap();
+        let mut scenario = scenario(&bursty, script).unwrap();
+        scenario.seed = seed;
+        let first = arrivals(scenario).into_iter().find(|(at, ..)| *at >= 100.0).unwrap();
         total_delay += first.0 - 100.0;
     }
     // The arrival that was drawn at the low rate would come after 50 s on average.
@@ -108,7 +108,7 @@ fn a_class_can_be_scaled_alone() {
     let workload =
         format!("{}, {}", source(every_second), source(every_second).replace("web", "a/b%"));
     let tasks =
-        arrivals(config(&workload, "{at: 0s, set_load: {percent: 200, class: a/b%}}").unwrap());
+        arrivals(scenario(&workload, "{at: 0s, set_load: {percent: 200, class: a/b%}}").unwrap());
     let of_class = |class| tasks.iter().filter(|(_, other, _)| *other == class).count();
     assert_eq!([of_class(0), of_class(1)], [400, 800]);
 }
@@ -123,28 +123,27 @@ fn a_load_that_cannot_take_effect_is_refused_with_its_location() {
         (&*web, "{percent: 50, class: wbe}", "script.0.set_load.class"),
         ("{tasks: [{work: 1s}]}", "{percent: 50}", "no source has arrivals"),
     ] {
-        let error = config(workload, &format!("{{at: 1s, set_load: {change}}}")).unwrap_err();
+        let error = scenario(workload, &format!("{{at: 1s, set_load: {change}}}")).unwrap_err();
         assert!(error.contains(expected), "{error}");
     }
 
-    let mut session = Session::from_config(config(&web, "").unwrap()).unwrap();
-    assert!(session.apply_input(Intervention::SetLoad { percent: 0, class: None }.into()).is_err());
-    let error = Input::parse_action("set_load: {percnt: 5}").unwrap_err().to_string();
+    let mut session = Session::new(scenario(&web, "").unwrap()).unwrap();
+    assert!(session.apply_input(Input::SetLoad(LoadChange { percent: 0, class: None })).is_err());
+    let error = from_text::<Input>("set_load: {percnt: 5}").unwrap_err().to_string();
     assert!(error.contains("percnt"), "{error}");
 }
 
 #[test]
 fn a_change_of_the_load_survives_a_file_and_a_link() {
-    let mut session =
-        Session::from_config(config(&source("{poisson: {rate: 5}}"), "").unwrap()).unwrap();
+    let mut session = Session::new(scenario(&source("{poisson: {rate: 5}}"), "").unwrap()).unwrap();
     session.seek(Time(3_000_000));
-    session.apply_input(Input::parse_action("set_load: {percent: 250}").unwrap()).unwrap();
+    session.apply_input(from_text::<Input>("set_load: {percent: 250}").unwrap()).unwrap();
     session.seek(Time(20_000_000));
     assert_eq!(session.world().load_percent(0), Some(250));
 
-    let file = session.to_config().to_yaml();
+    let file = session.to_scenario().to_yaml();
     assert!(file.contains("set_load") && !file.contains("cancel"), "{file}");
-    let mut from_file = Session::from_config(RunConfig::parse(&file).unwrap()).unwrap();
+    let mut from_file = Session::new(Scenario::parse(&file).unwrap()).unwrap();
     from_file.seek(session.now());
     assert!(from_file.fingerprint() == session.fingerprint());
 
@@ -157,7 +156,7 @@ fn queueing_time_counts_open_tasks_and_not_the_way_from_another_region() {
     // The tasks reach the one worker at 1 s, and start at 1, 5 and 9 s.
     let text = "{version: 1, nodes: [{region: yard}], network: {region: yard, regions: {far: {yard: 1s}}}, \
                 workload: [{region: far, tasks: [{work: 4s}, {work: 4s}, {work: 4s}]}]}";
-    let mut session = Session::from_config(RunConfig::parse(text).unwrap()).unwrap();
+    let mut session = Session::new(Scenario::parse(text).unwrap()).unwrap();
     for (millis, total, longest) in
         [(500, 0.0, 0), (3_000, 4.0, 2), (7_000, 10.0, 6), (12_000, 12.0, 0)]
     {

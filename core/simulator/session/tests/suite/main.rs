@@ -11,6 +11,7 @@ mod dependencies;
 mod elastic;
 mod exercise;
 mod funnel;
+mod links;
 mod load;
 mod members;
 mod network;

@@ -32,7 +32,8 @@ fn queue_policy(key: &str) -> QueuePolicy {
 }
 
 fn race(scenario: &Scenario, settings: &[Setting], seeds: u32) -> Table {
-    let mut race = Race::new(scenario, settings, seeds).unwrap_or_else(|error| panic!("{error}"));
+    let mut race =
+        Race::from_config(scenario, settings, seeds).unwrap_or_else(|error| panic!("{error}"));
     let mut progress = 0.0;
     while !race.advance(97).unwrap_or_else(|error| panic!("{error}\n{}", scenario.to_yaml())) {
         assert!((progress..=1.0).contains(&race.progress()), "{progress} then {}", race.progress());
@@ -231,7 +232,10 @@ fn lanes_with_other_tasks_are_refused() {
     let scenario = builtin::scenario("single-queue").unwrap();
     let error_message = |text: &str| {
         let settings = [parse_setting("as-is").unwrap(), parse_setting(text).unwrap()];
-        Race::new(&scenario, &settings, 1).err().map(|error| error.to_string()).unwrap_or_default()
+        Race::from_config(&scenario, &settings, 1)
+            .err()
+            .map(|error| error.to_string())
+            .unwrap_or_default()
     };
     for path in ["workload.0.limit=5", "seed=7", "until=5s"] {
         let top = path.split(['.', '=']).next().unwrap();
@@ -248,11 +252,11 @@ fn lanes_with_other_tasks_are_refused() {
     );
     let many = vec![parse_setting("as-is").unwrap(); 7];
     for settings in [&many[..1], &many[..]] {
-        let message = Race::new(&scenario, settings, 1).err().unwrap().to_string();
+        let message = Race::from_config(&scenario, settings, 1).err().unwrap().to_string();
         assert_eq!(message, format!("a race has 2 to 6 lanes, not {}", settings.len()));
     }
     assert_eq!(
-        Race::new(&scenario, &many[..2], 0).err().unwrap().to_string(),
+        Race::from_config(&scenario, &many[..2], 0).err().unwrap().to_string(),
         "a race has 1 to 1000 seeds, not 0"
     );
 }
@@ -446,7 +450,7 @@ fn parallel_and_sequential_runs_give_the_same_results() {
     let scenario = scenario.unwrap();
     let settings = settings(&["queue=fcfs,sjf"]);
     let run_parallel = |seeds| {
-        Race::new(&scenario, &settings, seeds)
+        Race::from_config(&scenario, &settings, seeds)
             .unwrap()
             .run_to_end(&|share| assert!(share <= 1.0))
             .unwrap()

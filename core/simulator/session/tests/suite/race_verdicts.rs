@@ -2,7 +2,7 @@
 
 #![cfg(not(target_arch = "wasm32"))]
 
-use switchyard_scenario::RunConfig;
+use switchyard_scenario::Scenario;
 use switchyard_session::export;
 use switchyard_session::race::{
     ComparedMetric, RACE_METRICS, Race, Setting, Sweep, Table, TurnaroundStatistic, combine_axes,
@@ -21,42 +21,42 @@ const SLOW_RETRIES: &str = "{version: 1, until: 300s, nodes: [{count: 4}],
     workload: [{arrivals: {poisson: {rate: 1}}, service: {exponential: {mean: 1s}}}],
     policies: {client: {timeout: 100s, cancel: true}, retry: {fixed: {attempts: 20, base: 10s}}}}";
 
-fn parse(text: &str, axis: &str) -> (RunConfig, Vec<Setting>) {
-    (RunConfig::parse(text).unwrap(), combine_axes(&[parse_axis(axis).unwrap()]).unwrap())
+fn parse(text: &str, axis: &str) -> (Scenario, Vec<Setting>) {
+    (Scenario::parse(text).unwrap(), combine_axes(&[parse_axis(axis).unwrap()]).unwrap())
 }
 
 fn race(text: &str, axis: &str, seeds: u32) -> Table {
-    let (config, settings) = parse(text, axis);
-    Race::from_config(&config, &settings, seeds).unwrap().run_to_end(&|_| ()).unwrap()
+    let (scenario, settings) = parse(text, axis);
+    Race::from_config(&scenario, &settings, seeds).unwrap().run_to_end(&|_| ()).unwrap()
 }
 
 #[test]
 fn a_lane_that_violates_safety_wins_nothing_and_every_format_says_so() {
     let axis = "control.raft.mistake=none,any_log";
-    let (config, settings) = parse(STALE_CANDIDATE, axis);
+    let (scenario, settings) = parse(STALE_CANDIDATE, axis);
     let table = race(STALE_CANDIDATE, axis, 1);
     assert!(!table.lanes[1].best.contains(&true));
 
-    let text = export::race::text(&config.scenario, &table);
+    let text = export::race::text(&scenario, &table);
     assert!(text.contains("cannot win any row: it violates safety\n"), "{text}");
-    let lanes = &export::race::json(&config.scenario, &table)["lanes"];
+    let lanes = &export::race::json(&scenario, &table)["lanes"];
     assert!(lanes[0]["shortfall"].is_null(), "{lanes}");
     assert_eq!(lanes[1]["shortfall"]["safety_violated"], 1.0);
     let mut csv = Vec::new();
     export::race::csv(&table, &mut csv).unwrap();
     assert!(str::from_utf8(&csv).unwrap().contains(",violates safety,"));
 
-    let sweep = Sweep::from_config(&config, &settings, vec![0.25], 1).unwrap();
+    let sweep = Sweep::new(&scenario, &settings, vec![0.25], 1).unwrap();
     let curves = sweep.run_to_end(&|_| ()).unwrap();
     assert_eq!(curves.winners(TurnaroundStatistic::Mean), [Some(0)]);
-    assert!(export::sweep::text(&config.scenario, &curves).contains("it violates safety"));
+    assert!(export::sweep::text(&scenario, &curves).contains("it violates safety"));
 }
 
 #[test]
 fn a_load_sweep_at_the_scenarios_load_agrees_with_the_race_on_the_latency_of_clients() {
     let axis = "client.timeout=100s,2s";
-    let (config, settings) = parse(SLOW_RETRIES, axis);
-    let sweep = Sweep::from_config(&config, &settings, vec![0.25], 2).unwrap();
+    let (scenario, settings) = parse(SLOW_RETRIES, axis);
+    let sweep = Sweep::new(&scenario, &settings, vec![0.25], 2).unwrap();
     let curves = sweep.run_to_end(&|_| ()).unwrap();
 
     for (lane, row) in curves.points[0].lanes.iter().zip(race(SLOW_RETRIES, axis, 2).lanes) {
@@ -105,20 +105,20 @@ fn an_alarm_does_not_replace_the_compared_policy() {
 #[test]
 fn the_first_difference_names_its_seed_among_several() {
     let text = "{version: 1, seed: 7, nodes: [{}], workload: [{tasks: [{work: 1s}]}]}";
-    let scenario = RunConfig::parse(text).unwrap().scenario;
+    let scenario = Scenario::parse(text).unwrap();
     let text = export::race::text(&scenario, &race(text, "queue=fcfs,sjf", 2));
     assert!(text.contains("from fcfs with seed 7\n  sjf: none with this seed\n"), "{text}");
 }
 
 #[test]
 fn every_requested_metric_has_one_row() {
-    let (config, settings) = parse(SLOW_RETRIES, "queue=fcfs,sjf");
+    let (scenario, settings) = parse(SLOW_RETRIES, "queue=fcfs,sjf");
     let requested: Vec<_> = RACE_METRICS.iter().map(ComparedMetric::Standard).collect();
-    let race = Race::from_config(&config, &settings, 1).unwrap();
+    let race = Race::from_config(&scenario, &settings, 1).unwrap();
     let results = race.run_for_report(&requested, &Default::default(), false, &|_| ()).unwrap();
     assert_eq!(results.rows().len(), RACE_METRICS.len());
 
-    let text = export::race::text_of_results(&config.scenario, &results);
+    let text = export::race::text_of_results(&scenario, &results);
     for metric in RACE_METRICS {
         assert!(text.contains(&format!("\n{}  ", metric.name)), "{}\n{text}", metric.key);
     }
@@ -168,7 +168,7 @@ fn the_same_processors_in_other_groups_tie_on_cost() {
 
 #[test]
 fn a_lane_keeps_the_change_of_policy_that_it_sets_itself() {
-    let config = RunConfig::parse(
+    let scenario = Scenario::parse(
         "{version: 1, nodes: [{}], workload: [{tasks: [{work: 1s}, {work: 24s, arrival: 100ms},
           {work: 3s, arrival: 200ms}, {work: 3s, arrival: 300ms}]}],
           script: [{at: 400ms, set_queue: sjf}, {at: 500ms, set_balance: random}]}",
@@ -181,7 +181,7 @@ fn a_lane_keeps_the_change_of_policy_that_it_sets_itself() {
         ("queue=fcfs,script=[{at: 500ms, set_queue: sjf}]", 10.6),
     ];
     let settings = lanes.map(|(text, _)| switchyard_session::race::parse_setting(text).unwrap());
-    let table = Race::from_config(&config, &settings, 1).unwrap().run_to_end(&|_| ()).unwrap();
+    let table = Race::from_config(&scenario, &settings, 1).unwrap().run_to_end(&|_| ()).unwrap();
 
     for ((text, expected), lane) in lanes.iter().zip(&table.lanes) {
         let mean = lane.mean("turnaround_mean").unwrap();
@@ -191,13 +191,13 @@ fn a_lane_keeps_the_change_of_policy_that_it_sets_itself() {
 
 #[test]
 fn a_source_that_has_reached_its_limit_adds_nothing_to_the_load() {
-    let (config, settings) = parse(
+    let (scenario, settings) = parse(
         "{version: 1, until: 100s, nodes: [{}], workload: [
           {class: a, limit: 10, arrivals: {deterministic: {every: 1s}}, service: {fixed: 400ms}},
           {class: b, start: 20s, arrivals: {deterministic: {every: 1s}}, service: {fixed: 400ms}}]}",
         "queue=fcfs,sjf",
     );
-    let sweep = Sweep::from_config(&config, &settings, vec![0.2, 0.8], 1).unwrap();
+    let sweep = Sweep::new(&scenario, &settings, vec![0.2, 0.8], 1).unwrap();
     let curves = sweep.run_to_end(&|_| ()).unwrap();
 
     // The sources overlap at 0.2, with a task every 4 s each. At 0.8, each sends 2 per second alone.
@@ -211,7 +211,7 @@ fn a_source_that_has_reached_its_limit_adds_nothing_to_the_load() {
 fn the_turnaround_of_attempts_is_not_called_latency_if_only_the_lanes_add_clients() {
     let text = "{version: 1, until: 20s, nodes: [{count: 4}],
         workload: [{arrivals: {poisson: {rate: 2}}, service: {fixed: 1s}}]}";
-    let scenario = RunConfig::parse(text).unwrap().scenario;
+    let scenario = Scenario::parse(text).unwrap();
     for (axis, has_clients) in [("client.timeout=1200ms,5s", true), ("queue=fcfs,sjf", false)] {
         let report = export::race::text(&scenario, &race(text, axis, 1));
         assert_eq!(report.contains("each task is one attempt"), has_clients, "{report}");
@@ -221,13 +221,13 @@ fn the_turnaround_of_attempts_is_not_called_latency_if_only_the_lanes_add_client
 
 #[test]
 fn a_table_of_rates_that_has_reached_its_limit_adds_nothing_to_the_load() {
-    let (config, settings) = parse(
+    let (scenario, settings) = parse(
         "{version: 1, until: 100s, nodes: [{}], workload: [
           {class: a, limit: 10, arrivals: {table: [{at: 0s, rate: 1}]}, service: {fixed: 400ms}},
           {class: b, start: 20s, arrivals: {deterministic: {every: 1s}}, service: {fixed: 400ms}}]}",
         "queue=fcfs,sjf",
     );
-    let sweep = Sweep::from_config(&config, &settings, vec![0.8], 1).unwrap();
+    let sweep = Sweep::new(&scenario, &settings, vec![0.8], 1).unwrap();
     let completed = sweep.run_to_end(&|_| ()).unwrap().points[0].lanes[0].completed;
     assert!((completed - (10.0 + 160.0)).abs() <= 1.0, "{completed}");
 }
@@ -244,8 +244,8 @@ fn a_load_is_refused_if_a_limit_cuts_off_the_rates_that_it_counts_on() {
             "{{version: 1, {until} nodes: [{{}}], workload: [{{limit: {limit}, service: {{fixed: 1s}},
               arrivals: {{table: [{{at: 0s, rate: 1}}, {{at: 500s, rate: 9}}]}}}}]}}"
         );
-        let (config, settings) = parse(&text, "queue=fcfs,sjf");
-        let error = Sweep::from_config(&config, &settings, vec![0.8], 1).err();
+        let (scenario, settings) = parse(&text, "queue=fcfs,sjf");
+        let error = Sweep::new(&scenario, &settings, vec![0.8], 1).err();
         let path = error.map(|error| error.problem.path);
         assert_eq!(path.as_deref(), is_refused.then_some("workload.0.limit"), "{text}");
     }

@@ -3,7 +3,7 @@
 
 use switchyard_base::clock::Time;
 use switchyard_base::ids::Seq;
-use switchyard_scenario::{Input, RunConfig, Step, from_text};
+use switchyard_scenario::{Input, Scenario, Step, from_text};
 use switchyard_session::builtin;
 use switchyard_session::causality::{Origin, chain};
 use switchyard_session::link::RunLink;
@@ -16,11 +16,11 @@ const IDLE: &str = "{version: 1, nodes: [{name: cpu}], \
     workload: [{tasks: [{work: 2s}, {work: 2s}, {arrival: 10s, work: 2s}]}]}";
 
 fn start(text: &str) -> Session {
-    Session::from_config(RunConfig::parse(text).unwrap()).unwrap()
+    Session::new(Scenario::parse(text).unwrap()).unwrap()
 }
 
 fn start_builtin(key: &str) -> Session {
-    Session::from_config(builtin::config(key).unwrap()).unwrap()
+    Session::new(builtin::scenario(key).unwrap()).unwrap()
 }
 
 fn ms(millis: u64) -> Time {
@@ -41,7 +41,7 @@ fn watch(condition: &str) -> Watch {
 
 /// Returns a session that has played the YAML of `session` straight to the same time.
 fn straight(session: &Session) -> Session {
-    let mut fresh = start(&session.to_config().to_yaml());
+    let mut fresh = start(&session.to_scenario().to_yaml());
     fresh.seek(session.now());
     fresh
 }
@@ -162,8 +162,8 @@ fn a_rewind_past_the_retained_events_misses_nothing() {
     let scenario = "{version: 1, until: 40s, nodes: [{count: 2}], \
         workload: [{arrivals: {poisson: {rate: 5}}, service: {fixed: 100ms}}], \
         script: [{at: 2s, crash: w1}, {at: 39.9s, crash: w2}]}";
-    let config = RunConfig::parse(scenario).unwrap();
-    let mut session = Session::from_config_with_event_limit(config, 50).unwrap();
+    let scenario = Scenario::parse(scenario).unwrap();
+    let mut session = Session::with_event_limit(scenario, 50).unwrap();
     session.seek(Time::NEVER);
     session.seek(Time::ZERO);
     assert_eq!(session.next_simulated_event(EventCategory::Crash), None);
@@ -202,8 +202,8 @@ fn a_fork_keeps_the_bars_wherever_the_retained_events_begin() {
     let scenario = "{version: 1, nodes: [{name: cpu}], \
         workload: [{tasks: [{work: 1s}, {work: 1s}, {work: 1s}, {work: 1s}]}]}";
     for events_max in 1..30 {
-        let config = RunConfig::parse(scenario).unwrap();
-        let mut session = Session::from_config_with_event_limit(config, events_max).unwrap();
+        let scenario = Scenario::parse(scenario).unwrap();
+        let mut session = Session::with_event_limit(scenario, events_max).unwrap();
         session.seek(ms(3_500));
         session.fork();
         assert_eq!(session.spans(), straight(&session).spans(), "{events_max} events");

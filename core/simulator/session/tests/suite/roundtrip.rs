@@ -14,11 +14,11 @@ use switchyard_base::ids::Seq;
 use switchyard_base::policy::{Family, ParamKind, Policy, Stack, Value};
 use switchyard_scenario::{
     All, Arrivals, Binding, Bounds, Client, Compare, ControlReadMode, Detect, DirectedLink,
-    Distribution, FaultRates, Faults, GeoLocation, Impair, Input, Io, Keys, MembershipMethod,
-    Network, NodeSpec, Policies, Scenario, Slow, Source, Step, Submit, TaskSpec,
+    Distribution, FaultRates, Faults, GeoLocation, Impair, Input, Io, IoBurst, Keys,
+    MembershipMethod, Network, NodeSpec, Policies, Scenario, Slow, Source, Step, Submit, TaskSpec,
 };
 use switchyard_session::builtin;
-use switchyard_session::link::{self, Link, RunLink};
+use switchyard_session::link::{self, RunLink};
 use switchyard_session::session::{BranchTree, IntermediateHash, Session, SharedBranch};
 
 /// Generates durations of up to 30 years. Beyond about 60, seconds as an `f64` no longer resolve
@@ -149,6 +149,10 @@ fn task() -> impl Strategy<Value = TaskSpec> {
                 after: name.iter().cloned().collect(),
                 output: cpu.unwrap_or(0.0).abs(),
                 inputs: name.iter().cloned().zip(memory).collect(),
+                io_bursts: deadline
+                    .iter()
+                    .map(|after| IoBurst::new(*after, work, "disk"))
+                    .collect(),
                 weight: priority.map(i32::unsigned_abs),
                 period: deadline,
                 io: deadline.map(|length| Io { every: Duration(length.0 / 3), length }),
@@ -177,7 +181,7 @@ fn source() -> impl Strategy<Value = Source> {
                 class,
                 tasks,
                 arrivals,
-                service,
+                service: service.map(Into::into),
                 limit,
                 start,
                 end,
@@ -302,6 +306,7 @@ fn policies() -> impl Strategy<Value = Policies> {
                 admit,
                 heal,
                 standby,
+                autoscaler: None,
             }
         })
 }
@@ -402,15 +407,15 @@ fn links_open_what_was_shared() {
             let address = format!("https://example.org/switchyard/#{link}");
             assert!(link::is_link(&link));
             assert!(link::is_link(&address));
-            let opened = link::decode(&address).unwrap();
+            let opened = RunLink::decode(&address).unwrap();
             assert_eq!(&opened.scenario, scenario);
             assert_eq!(opened.inputs(), &inputs[..]);
             assert_eq!(opened.at, Time(7));
             assert_eq!(opened.fingerprint, Some(u64::MAX));
             assert_eq!(opened.lanes, vec![]);
             let lanes = vec![scenario.policies.clone(), Policies::default()];
-            let link = Link { lanes, ..Link::from_scenario(scenario.clone()) };
-            assert_eq!(link::decode(&link.encode()), Ok(link));
+            let link = RunLink { lanes, ..RunLink::from_scenario(scenario.clone()) };
+            assert_eq!(RunLink::decode(&link.encode()), Ok(link));
         }
     }
 }
@@ -420,14 +425,14 @@ fn damaged_link_gives_a_specific_error() {
     let scenario = Scenario { seed: 99, ..builtin::scenario("playground").unwrap() };
     let link = link::encode(&scenario, &inputs(), Time(0), None);
     let length = link.rsplit('.').next().unwrap().len();
-    let error = |text: &str| link::decode(text).unwrap_err().to_string();
+    let error = |text: &str| RunLink::decode(text).unwrap_err().to_string();
 
     let half = &link[..link.len() - length / 2];
     let expected =
         format!("the link ends after {} of {length} characters: it was cut", length - length / 2);
     assert_eq!(error(half), expected);
 
-    assert_eq!(error("#"), "there is no run in this link: expected #v2. and what follows");
+    assert_eq!(error("#"), "there is no run in this link: expected #v3. and what follows");
     assert_eq!(
         error("#v3.3.abc"),
         "the link is of format \"v3\", and this program reads v1 and v2"
@@ -457,7 +462,10 @@ fn a_link_that_unpacks_to_gigabytes_is_refused() {
     let bomb = miniz_oxide::deflate::compress_to_vec_zlib(&vec![b' '; 50_000_000], 6);
     let text = base64::Engine::encode(&base64::engine::general_purpose::URL_SAFE_NO_PAD, bomb);
     let link = format!("#v1.{}.{text}", text.len());
-    assert_eq!(link::decode(&link).unwrap_err().to_string(), "the link unpacks to more than 10 MB");
+    assert_eq!(
+        RunLink::decode(&link).unwrap_err().to_string(),
+        "the link unpacks to more than 10 MB"
+    );
 }
 
 /// Encodes `json` as a link in format 1, as earlier releases did.
@@ -510,12 +518,12 @@ proptest! {
     ) {
         let marks = marks.into_iter().map(|(seq, hash)| IntermediateHash { seq: Seq(seq), hash }).collect();
         let scenario = builtin::scenario("playground").unwrap();
-        let link = Link { tree, at, fingerprint, marks, view, ..Link::from_scenario(scenario) };
-        prop_assert_eq!(link::decode(&link.encode()), Ok(link));
+        let link = RunLink { tree, at, fingerprint, marks, view, ..RunLink::from_scenario(scenario) };
+        prop_assert_eq!(RunLink::decode(&link.encode()), Ok(link));
     }
 
     #[test]
-    fn a_link_of_format_1_is_that_of_format_2_with_one_branch(at in time(), times in vec(time(), 0..4), hash in of(any::<u64>())) {
+    fn a_link_of_format_1_is_that_of_the_current_format_with_one_branch(at in time(), times in vec(time(), 0..4), hash in of(any::<u64>())) {
         let scenario = builtin::scenario("playground").unwrap();
         let inputs: Vec<_> = times.into_iter().map(|at| Step { at, input: Input::Crash("w1".to_owned()) }).collect();
         let mut json = serde_json::json!({ "engine": env!("CARGO_PKG_VERSION"), "builtin": "playground", "at": at });
@@ -525,21 +533,21 @@ proptest! {
         if let Some(hash) = hash {
             json["fingerprint"] = format!("{hash:016x}").into();
         }
-        let old = link::decode(&encode_format_1(&json)).unwrap();
-        prop_assert_eq!(&old, &link::decode(&link::encode(&scenario, &inputs, at, hash)).unwrap());
+        let old = RunLink::decode(&encode_format_1(&json)).unwrap();
+        prop_assert_eq!(&old, &RunLink::decode(&link::encode(&scenario, &inputs, at, hash)).unwrap());
         prop_assert_eq!(old.inputs(), inputs);
     }
 }
 
 #[test]
 fn invalid_branch_trees_are_refused() {
-    let decode_error = |modify: &dyn Fn(&mut Link)| {
-        let mut link = Link::from_scenario(builtin::scenario("playground").unwrap());
+    let decode_error = |modify: &dyn Fn(&mut RunLink)| {
+        let mut link = RunLink::from_scenario(builtin::scenario("playground").unwrap());
         let child_of =
             |parent| SharedBranch { parent: Some((parent, Time(5))), ..SharedBranch::default() };
         link.tree.branches.extend([child_of(0), child_of(1)]);
         modify(&mut link);
-        link::decode(&link.encode())
+        RunLink::decode(&link.encode())
             .unwrap_err()
             .to_string()
             .replace("the link's content is wrong: ", "")
@@ -564,11 +572,13 @@ fn invalid_branch_trees_are_refused() {
     // `beside` is the index of the branch that the current one is compared with.
     assert_eq!(decode_error(&|link| link.tree.beside = Some(0)), index_error);
 
-    let many = |link: &mut Link| link.tree.branches.extend(vec![link.tree.branches[1].clone(); 20]);
+    let many =
+        |link: &mut RunLink| link.tree.branches.extend(vec![link.tree.branches[1].clone(); 20]);
     assert_eq!(decode_error(&many), "branches: there are 23, and at most 16");
-    let long = |link: &mut Link| link.tree.branches[1].name = Some("x".repeat(61));
+    let long = |link: &mut RunLink| link.tree.branches[1].name = Some("x".repeat(61));
     assert_eq!(decode_error(&long), "branches.1.name: a branch's name has at most 60 characters");
-    let long_view = |link: &mut Link| drop(link.view.insert("tab".to_owned(), "x".repeat(4_097)));
+    let long_view =
+        |link: &mut RunLink| drop(link.view.insert("tab".to_owned(), "x".repeat(4_097)));
     assert_eq!(decode_error(&long_view), "view: there are at most 32 words of 4096 bytes");
 }
 
@@ -583,13 +593,13 @@ fn shared_session_has_the_same_branches_and_continues_identically() {
     session.rename_branch(session.branch(), "the other one").unwrap();
     session.seek(Time(7_000_000));
     session.compare(Some(session.branches()[0].id));
-    let link = RunLink::from_session(&session).link;
-    let (mut opened, divergence) = link::decode(&link.encode()).unwrap().open().unwrap();
+    let link = RunLink::from_session(&session);
+    let (mut opened, divergence) = RunLink::decode(&link.encode()).unwrap().open().unwrap();
     assert_eq!(divergence, None);
     assert_eq!(opened.tree(), session.tree());
     assert_eq!(opened.view(), session.view());
     assert_eq!(opened.branch_point(), session.branch_point());
-    assert_eq!(RunLink::from_session(&opened).link, link);
+    assert_eq!(RunLink::from_session(&opened), link);
     for session in [&mut session, &mut opened] {
         session.switch_branch(session.branches()[0].id);
         session.seek(Time(12_000_000));
@@ -600,7 +610,8 @@ fn shared_session_has_the_same_branches_and_continues_identically() {
 #[test]
 fn link_that_takes_too_many_steps_to_open_is_refused() {
     let endless = "version: 1\nnodes: [{}]\nworkload: [{arrivals: {poisson: {rate: 100000}}, service: {fixed: 1us}, limit: 4000000000}]";
-    let link = Link { at: Time::NEVER, ..Link::from_scenario(Scenario::parse(endless).unwrap()) };
+    let link =
+        RunLink { at: Time::NEVER, ..RunLink::from_scenario(Scenario::parse(endless).unwrap()) };
     let problem = link.open().err().unwrap();
     assert!(problem.to_string().contains("takes more than 5 million steps to reach"), "{problem}");
 }

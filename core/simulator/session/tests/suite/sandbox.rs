@@ -3,7 +3,7 @@
 use switchyard_base::clock::{Duration, Time};
 use switchyard_base::ids::{ReplicaId, TaskId};
 use switchyard_consensus::{Datum, Index, MessagePurpose, Role, Term};
-use switchyard_scenario::{Input, Intervention, RunConfig, Step, from_text};
+use switchyard_scenario::{Input, Scenario, Step, from_text};
 use switchyard_session::builtin;
 use switchyard_session::link::RunLink;
 use switchyard_session::session::Session;
@@ -13,7 +13,7 @@ use switchyard_world::view::{BacklogState, Delivery, EntryView, Health, MessageV
 const PROTOCOLS: [&str; 6] = ["raft", "paxos", "multi_paxos", "zab", "vr", "primary_backup"];
 
 fn open(key: &str, millis: u64) -> Session {
-    let mut session = Session::from_config(builtin::config(key).unwrap()).unwrap();
+    let mut session = Session::new(builtin::scenario(key).unwrap()).unwrap();
     wait(&mut session, millis);
     session
 }
@@ -23,7 +23,7 @@ fn cluster(protocol: &str) -> Session {
         "{{version: 1, until: 20s, control: {protocol}, nodes: [{{count: 2}}], workload: \
          [{{arrivals: {{poisson: {{rate: 20}}}}, service: {{fixed: 10ms}}}}]}}"
     );
-    Session::from_config(RunConfig::parse(&text).unwrap()).unwrap()
+    Session::new(Scenario::parse(&text).unwrap()).unwrap()
 }
 
 fn wait(session: &mut Session, millis: u64) {
@@ -72,8 +72,8 @@ fn assert_replays(session: &Session) {
     let link = RunLink::from_session(session).encode();
     let (linked, _) = RunLink::decode(&link).unwrap().open().unwrap();
     assert_eq!(linked.fingerprint(), session.fingerprint(), "the link");
-    let file = RunConfig::parse(&session.to_config().to_yaml()).unwrap();
-    let mut saved = Session::from_config(file).unwrap();
+    let file = Scenario::parse(&session.to_scenario().to_yaml()).unwrap();
+    let mut saved = Session::new(file).unwrap();
     saved.seek(session.now());
     assert_eq!(saved.fingerprint(), session.fingerprint(), "the file");
 }
@@ -238,15 +238,15 @@ fn delayed_messages_arrive_a_second_later() {
         let messages = session.world().messages();
         let of_kind = messages.filter(|sent| sent.what.purpose().is_some() == is_consensus);
         let MessageView { id, due, .. } = of_kind.max_by_key(|sent| sent.id).unwrap();
-        let delay = Intervention::DelayMessage { message: id.0, by: Duration::SECOND };
-        session.apply_input(delay.into()).unwrap();
+        let delay = Input::DelayMessage { message: id.0, by: Duration::SECOND };
+        session.apply_input(delay.clone()).unwrap();
         wait(session, 1_500);
         let arrivals = session.trace().iter().filter(|event| {
             matches!(event.kind, EventKind::MessageDelivered { message, .. } if message == id)
         });
         let times: Vec<_> = arrivals.map(|event| event.at).collect();
         assert_eq!(times, [due + Duration::SECOND], "{protocol}");
-        assert!(session.check_input(&delay.into()).is_err(), "{protocol}");
+        assert!(session.check_input(&delay).is_err(), "{protocol}");
         assert_eq!(session.view().broken, None, "{protocol}");
         assert_replays(session);
     }
@@ -258,11 +258,11 @@ fn mending_a_link_leaves_the_other_cuts() {
     act(session, "partition: [[n1], [n2]]");
     let cuts = session.view().cuts;
     act(session, "partition: [[n1], [gateway]]");
-    let mend = Intervention::MendLink("gateway", "n1");
-    session.apply_input(mend.into()).unwrap();
+    let mend = Input::MendLink("gateway".into(), "n1".into());
+    session.apply_input(mend.clone()).unwrap();
     assert_eq!(session.view().cuts, cuts);
     assert!(session.trace().iter().all(|event| event.kind != EventKind::NetworkHealed));
-    assert!(session.check_input(&mend.into()).is_err());
+    assert!(session.check_input(&mend).is_err());
     session.undo();
     assert_eq!(session.view().cuts.len(), 4);
 }
@@ -272,7 +272,7 @@ fn cancelling_faults_spares_later_actions_of_the_user() {
     let session = &mut open("playground", 5_000);
     let times: Vec<_> = session.world().pending_faults().iter().map(|step| step.at).collect();
     assert_eq!(times, [8, 20, 60].map(|seconds| Time(seconds * 1_000_000)));
-    session.apply_input(Intervention::CancelFaults.into()).unwrap();
+    session.apply_input(Input::CancelFaults).unwrap();
     assert!(session.world().pending_faults().is_empty());
     wait(session, 17_000);
     assert_eq!(session.view().control[0].health, Health::Up, "the crash at 20 s is cancelled");

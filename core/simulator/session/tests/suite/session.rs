@@ -47,7 +47,7 @@ const TIME_SHARING_POLICIES: [&str; 4] = [
 fn assert_same_as_fresh(session: &mut Session, context: &str) {
     let now = session.now();
     session.seek(now); // Finish all events of the current microsecond.
-    let mut fresh = Session::from_config(session.to_config()).unwrap();
+    let mut fresh = Session::new(session.to_scenario()).unwrap();
     fresh.seek(now);
     assert_eq!(fresh.fingerprint(), session.fingerprint(), "{context}");
     assert_eq!(fresh.view(), session.view(), "{context}");
@@ -167,7 +167,7 @@ fn gantt_bars_are_those_of_a_straight_run_on_every_branch() {
         session.seek(Time(13_000_000));
         session.apply_input(Input::Pause("w3".to_owned())).unwrap();
         session.seek(Time(25_000_000));
-        let mut fresh = Session::from_config(session.to_config()).unwrap();
+        let mut fresh = Session::new(session.to_scenario()).unwrap();
         fresh.seek(Time(25_000_000));
         assert_eq!(fresh.spans(), session.spans());
     }

@@ -5,8 +5,8 @@
 use switchyard_base::clock::{Duration, Time};
 use switchyard_base::rng::Rng;
 use switchyard_policies::queue::QueuePolicy;
-use switchyard_scenario::{All, Input, RunConfig, Scenario, Submit};
-use switchyard_session::builtin::ALL_SCENARIOS;
+use switchyard_scenario::{All, Input, Scenario, Submit};
+use switchyard_session::builtin::SCENARIOS;
 use switchyard_session::session::{
     BranchId, BranchView, Session, UNDO_MAX, UserAction, diff_views,
 };
@@ -37,7 +37,7 @@ fn state(session: &Session) -> State {
         (branch.id, branch.name.as_deref().map(str::to_owned), branch.parent, branch.inputs.len())
     };
     State {
-        title: session.config().scenario.title.clone(),
+        title: session.scenario().title.clone(),
         branch: session.branch(),
         branches: session.branches().iter().map(summarize).collect(),
         view: session.view(),
@@ -50,7 +50,7 @@ fn state(session: &Session) -> State {
 fn assert_same_as_fresh(session: &mut Session, context: &str) {
     let now = session.now();
     session.seek(now); // Finish all events of the current microsecond.
-    let mut fresh = Session::from_config(session.to_config()).unwrap();
+    let mut fresh = Session::new(session.to_scenario()).unwrap();
     fresh.seek(now);
     assert_eq!(fresh.fingerprint(), session.fingerprint(), "{context}");
     let [expected, actual] = [fresh.view(), session.view()];
@@ -89,8 +89,8 @@ fn random_input(rng: &mut Rng, view: &View) -> Input {
 }
 
 /// Returns the time in microseconds that the scenario reaches in about 2,000 steps.
-fn horizon(config: &RunConfig) -> u64 {
-    let mut world = World::from_config(config).unwrap();
+fn horizon(scenario: &Scenario) -> u64 {
+    let mut world = World::new(scenario).unwrap();
     world.run_with_step_limit(Time::NEVER, 2_000, &mut Fingerprint::default());
     world.now().0.clamp(1, 600_000_000)
 }
@@ -103,10 +103,10 @@ struct Coverage {
     redone: usize,
 }
 
-fn random_walk(key: &str, config: RunConfig, seed: u64, coverage: &mut Coverage) {
-    let horizon = horizon(&config);
+fn random_walk(key: &str, scenario: Scenario, seed: u64, coverage: &mut Coverage) {
+    let horizon = horizon(&scenario);
     let mut rng = Rng::stream(seed, key);
-    let mut session = Session::from_config(config).unwrap();
+    let mut session = Session::new(scenario).unwrap();
     let mut past = Vec::new();
     let mut future = Vec::new();
 
@@ -186,11 +186,11 @@ fn random_walk(key: &str, config: RunConfig, seed: u64, coverage: &mut Coverage)
 #[test]
 fn random_walk_in_any_builtin_scenario_matches_a_fresh_run() {
     let mut coverage = Coverage::default();
-    for (index, (key, text)) in ALL_SCENARIOS.iter().enumerate() {
-        random_walk(key, RunConfig::parse(text).unwrap(), index as u64, &mut coverage);
+    for (index, (key, text)) in SCENARIOS.iter().enumerate() {
+        random_walk(key, Scenario::parse(text).unwrap(), index as u64, &mut coverage);
     }
     let Coverage { branches, undone, redone } = coverage;
-    let scenario_count = ALL_SCENARIOS.len();
+    let scenario_count = SCENARIOS.len();
     assert!(branches > scenario_count, "{branches} branches, {undone} undone, {redone} redone");
     assert!(undone > scenario_count, "{branches} branches, {undone} undone, {redone} redone");
     assert!(redone > scenario_count / 2, "{branches} branches, {undone} undone, {redone} redone");

@@ -127,7 +127,7 @@ impl Elastic {
     /// Sets up the elastic state, apart from the copies of shards.
     #[inline(never)]
     pub fn new(model: &Model<'_>, routes: &Routes, cx: &mut Context<'_>) -> Self {
-        let spec = model.autoscale().clone().unwrap_or_else(|| Autoscale::default().into());
+        let spec = model.autoscale.clone().unwrap_or_else(|| Autoscale::default().into());
         let mut fixed: BTreeMap<_, _> = model.served_classes().collect_ordered();
         fixed.retain(|service, _| spec.services.iter().all(|scaler| scaler.service != **service));
 
@@ -139,15 +139,12 @@ impl Elastic {
             scalers: spec
                 .services
                 .iter()
-                .enumerate()
-                .filter_map(|(index, scaler)| {
-                    Scaler::new(scaler, model.scale_up_percents(index), cx.setup)
-                })
+                .filter_map(|scaler| Scaler::new(scaler, cx.setup))
                 .collect(),
             endpoints_by_service: vec![None; cx.setup.services.len()],
             service_by_class: vec![None; cx.setup.classes.len()],
-            pools: pools::Pools::new(model.seed()),
-            shard_store: model.data().clone().map(|data| ShardStore::new(data, model, routes, cx)),
+            pools: pools::Pools::new(model.seed),
+            shard_store: model.data.clone().map(|data| ShardStore::new(data, model, routes, cx)),
             trend: metrics::empty_trend(cx.setup.until),
             spec: spec.clone(),
         };

@@ -115,7 +115,7 @@ impl World {
     /// Sets up the clients and the errors of `model`. `seed` is the seed used to generate tasks.
     #[inline(never)]
     pub(super) fn init_requests(&mut self, model: &Model<'_>, seed: u64) -> Result<(), String> {
-        if let Some(errors) = model.errors() {
+        if let Some(errors) = &model.errors {
             self.extensions.expect_requests_mut().set_errors(errors, &read_context!(self));
         }
         if self.setup.has_clients {

@@ -49,7 +49,7 @@ pub(super) fn pass_names_to_script<F: Family>(
     classes: &[String],
     tenants: &[String],
 ) {
-    if let Some(script) = policy.script_slot_mut() {
+    if let Some(script) = policy.script_mut() {
         *script = script.with_names(classes, tenants);
     }
 }

@@ -20,7 +20,7 @@ use switchyard_policies::internals::{EARTH_RADIUS_KM, central_angle};
 use switchyard_policies::place::TaskGraphInfo;
 use switchyard_policies::predict::TaskFeatures;
 use switchyard_scenario::model::Model;
-use switchyard_scenario::{ActionReader, CacheSpec, DeclaredAttributes, IoBurst, Policies};
+use switchyard_scenario::{CacheSpec, DeclaredAttributes, IoBurst, Policies};
 use switchyard_text::localise;
 
 pub(in crate::world) use switchyard_scenario::TierSetup;
@@ -63,7 +63,6 @@ pub(in crate::world) struct Setup {
     /// The I/O bursts of each task that lists some.
     pub bursts: Vec<Vec<IoBurst>>,
     pub services: Vec<ServiceSetup>,
-    pub actions: ActionReader,
     /// The dependency graph of the tasks that the scenario lists explicitly.
     pub graph: Option<Graph>,
     /// The source index and the index in its `listed_tasks` for each graph vertex. Empty without a
@@ -159,16 +158,13 @@ pub(in crate::world) struct TaskAttributes {
 impl Setup {
     /// Converts the model of a valid configuration to the simulation's units.
     pub fn new(model: &Model) -> Result<Self, String> {
-        let network = model.network();
+        let network = &model.network;
         let mut setup = Self {
-            until: model.until().unwrap_or(Time::NEVER),
-            warm_up_end: Time::ZERO + model.warm_up(),
-            seed: model.seed(),
-            script_steps: model.script().len(),
-            policies: Policies {
-                binding: model.tiers().binding,
-                ..model.default_policies().clone()
-            },
+            until: model.until.unwrap_or(Time::NEVER),
+            warm_up_end: Time::ZERO + model.warm_up,
+            seed: model.seed,
+            script_steps: model.script.len(),
+            policies: Policies { binding: model.tiers().binding, ..model.policies.clone() },
             classes: Vec::new(),
             class_indices: BTreeMap::new(),
             tenants: vec![String::new()],
@@ -185,8 +181,8 @@ impl Setup {
             has_calls: model.has_calls(),
             bursts: Vec::new(),
             services: ServiceSetup::from_model(model)?,
-            actions: model.action_reader(),
-            graph: model.written_scenario().dependency_graph().map_err(|(.., message)| message)?,
+
+            graph: model.dependency_graph().map_err(|(.., message)| message)?,
             vertices: Vec::new(),
             vertex_work: Vec::new(),
             vertex_demand: Vec::new(),
@@ -194,10 +190,7 @@ impl Setup {
             bandwidth: network.bandwidth.map(|rate| (rate * 1_000.0 + 0.5) as u64),
             latency: network.latency.as_ref().map_or(Duration::ZERO, |latency| latency.mean()),
             loss: network.loss,
-            locality_wait: model
-                .batch()
-                .as_ref()
-                .map_or(Duration::ZERO, |batch| batch.locality_wait),
+            locality_wait: model.batch.as_ref().map_or(Duration::ZERO, |batch| batch.locality_wait),
         };
 
         setup.read_regions(model);
@@ -214,7 +207,7 @@ impl Setup {
 
         if setup.graph.is_some() {
             setup.vertices = setup.vertex_sources();
-            let predictor = model.predict().build();
+            let predictor = model.policies.predict.build();
             let work = |vertex| {
                 let (class, listed) = setup.listed_task(vertex);
                 predictor.predict(&listed.attributes.features(class)).unwrap_or(listed.work)
@@ -223,7 +216,7 @@ impl Setup {
             setup.vertex_demand = (0..setup.vertices.len())
                 .map(|vertex| setup.listed_task(vertex).1.attributes.demand)
                 .collect();
-            setup.vertex_fetch_time = setup.fetch_times(model.written_scenario());
+            setup.vertex_fetch_time = setup.fetch_times(model);
         }
 
         setup.pass_names_to_scripts();
@@ -303,11 +296,11 @@ impl Setup {
     }
 
     fn read_regions(&mut self, model: &Model) {
-        let network = model.network();
+        let network = &model.network;
         let named =
             network.regions.iter().flat_map(|(a, row)| std::iter::once(a).chain(row.keys()));
         let nodes =
-            model.nodes().iter().filter_map(|node| node.region.as_ref()).chain(&network.control);
+            model.nodes.iter().filter_map(|node| node.region.as_ref()).chain(&network.control);
         for name in network.region.iter().chain(named).chain(nodes) {
             intern(&mut self.regions, name);
         }

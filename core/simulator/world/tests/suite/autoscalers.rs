@@ -3,7 +3,7 @@
 use crate::measurements::{assert_metric, assert_variants};
 use crate::tiers::examples::assert_examples;
 use switchyard_base::clock::Time;
-use switchyard_scenario::RunConfig;
+use switchyard_scenario::Scenario;
 use switchyard_world::expect::measured_value;
 use switchyard_world::world::World;
 
@@ -38,8 +38,8 @@ workload: [{class: r, arrivals: {deterministic: {every: 4s}}, service: {fixed: 2
 services: [{name: web, replicas: 10, requests: {cpu: 1}, start: 5s}]
 autoscale: {services: [{service: web, class: r, max: 30, target: 52, predict: {lead: 2m}}]}";
     for script in ["", "\nscript: [{at: 10m, update: {service: web, image: v2}}]"] {
-        let config = RunConfig::parse(&format!("{scenario}{script}")).unwrap();
-        let mut world = World::from_config(&config).unwrap();
+        let scenario = Scenario::parse(&format!("{scenario}{script}")).unwrap();
+        let mut world = World::new(&scenario).unwrap();
         world.run(Time::NEVER, &mut ());
 
         for (at, load) in world.scaling_loads(0) {

@@ -2,7 +2,7 @@
 
 use crate::measured_window::{assert_metrics, run};
 use switchyard_base::clock::Time;
-use switchyard_scenario::RunConfig;
+use switchyard_scenario::Scenario;
 use switchyard_world::system::Load;
 use switchyard_world::view::ContainerStatus;
 use switchyard_world::world::World;
@@ -45,7 +45,7 @@ fn load_of_borrowers(node_cores: f64) -> Load {
           workload: [{{class: api, served_by: api, threads: 20, timeout: 1h,
                        tasks: [{{arrival: 1s, work: 1m}}, {{arrival: 1s, work: 1m}}]}}]}}"
     );
-    let mut world = World::from_config(&RunConfig::parse(&text).unwrap()).unwrap();
+    let mut world = World::new(&Scenario::parse(&text).unwrap()).unwrap();
     world.record_system();
     world.run(Time::NEVER, &mut ());
     world.system_history().unwrap().windows[5].tiers[0].total

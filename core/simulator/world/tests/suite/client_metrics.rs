@@ -2,15 +2,15 @@
 //! warming up.
 
 use switchyard_base::clock::Time;
-use switchyard_scenario::RunConfig;
+use switchyard_scenario::Scenario;
 use switchyard_world::expect::{check_expectations, measured_value};
 use switchyard_world::world::World;
 
 /// An arrival process of 10 requests a second, of which the first arrives at 100 ms.
 const TEN_A_SECOND: &str = "arrivals: {deterministic: {every: 100ms}}";
 
-fn config(yaml: &str) -> RunConfig {
-    RunConfig::parse(&format!(
+fn scenario(yaml: &str) -> Scenario {
+    Scenario::parse(&format!(
         "{{version: 1, until: 20s, {}}}",
         yaml.replace("TEN_A_SECOND", TEN_A_SECOND)
     ))
@@ -18,7 +18,7 @@ fn config(yaml: &str) -> RunConfig {
 }
 
 fn run(yaml: &str) -> World {
-    let mut world = World::from_config(&config(yaml)).unwrap();
+    let mut world = World::new(&scenario(yaml)).unwrap();
     world.run(Time::NEVER, &mut ());
     world
 }
@@ -149,7 +149,7 @@ fn a_missing_or_infinite_value_meets_no_goal() {
             expect: {probe.messages: {max: 9}, probe.round_trips: {max: 2}}",
     ] {
         let world = run(yaml);
-        let mut met_expectations = check_expectations(&config(yaml).scenario, &world.view(), &world);
+        let mut met_expectations = check_expectations(&scenario(yaml), &world.view(), &world);
         met_expectations.retain(|expectation| expectation.is_met());
         assert_eq!(met_expectations, []);
     }

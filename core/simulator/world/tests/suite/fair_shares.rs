@@ -1,6 +1,6 @@
 //! Proportional shares on several processors, compared with an ideal, fluid division.
 
-use crate::task_ends::{BINDINGS, config, ends};
+use crate::task_ends::{BINDINGS, ends, scenario};
 
 const QUEUES: [&str; 2] = ["stride", "{cfs: {sched_latency: 1s, min_granularity: 250ms}}"];
 
@@ -60,6 +60,6 @@ fn a_lottery_on_several_processors_says_what_it_assumes() {
     for (cores, weight, count) in [(2, 3, 1), (1, 3, 0), (2, 1, 0)] {
         let keys = format!("nodes: [{{cpu: {cores}}}], policies: {{queue: lottery}}");
         let tasks = format!("{{work: 9s, weight: {weight}}}, {{work: 9s}}, {{work: 9s}}");
-        assert_eq!(config(&keys, &tasks).notes().len(), count, "{keys} {tasks}");
+        assert_eq!(scenario(&keys, &tasks).notes().len(), count, "{keys} {tasks}");
     }
 }

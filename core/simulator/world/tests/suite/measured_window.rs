@@ -1,14 +1,14 @@
 //! Tests that the statistics leave out the warm-up alike, and count the tenants that get nothing.
 
 use switchyard_base::clock::Time;
-use switchyard_scenario::RunConfig;
+use switchyard_scenario::Scenario;
 use switchyard_trace::predicate::Facts;
 use switchyard_world::expect::measured_value;
 use switchyard_world::world::World;
 
 pub fn run(keys: &str) -> World {
-    let config = RunConfig::parse(&format!("{{version: 1, {keys}}}")).unwrap();
-    let mut world = World::from_config(&config).unwrap();
+    let scenario = Scenario::parse(&format!("{{version: 1, {keys}}}")).unwrap();
+    let mut world = World::new(&scenario).unwrap();
     world.run(Time::NEVER, &mut ());
     world
 }

@@ -1,15 +1,15 @@
 //! Helpers that run a scenario, given without its version, and check one of its metrics.
 
 use switchyard_base::clock::Time;
-use switchyard_scenario::RunConfig;
+use switchyard_scenario::Scenario;
 use switchyard_support::Edited as _;
 use switchyard_world::expect::measured_value;
 use switchyard_world::world::World;
 
 pub fn measure(scenario: &str, metric: &str) -> f64 {
     let text = format!("version: 1\n{scenario}");
-    let config = RunConfig::parse(&text).unwrap_or_else(|error| panic!("{error}\n{text}"));
-    let mut world = World::from_config(&config).unwrap();
+    let scenario = Scenario::parse(&text).unwrap_or_else(|error| panic!("{error}\n{text}"));
+    let mut world = World::new(&scenario).unwrap();
     world.run(Time::NEVER, &mut ());
     measured_value(&world.view(), &world, metric).unwrap_or_else(|| panic!("no {metric}\n{text}"))
 }

@@ -2,7 +2,7 @@
 
 use std::collections::BTreeSet;
 use switchyard_base::clock::Time;
-use switchyard_scenario::RunConfig;
+use switchyard_scenario::Scenario;
 use switchyard_trace::trace::{EventKind, Trace};
 use switchyard_world::world::World;
 
@@ -20,9 +20,9 @@ fn memory_never_overflows_and_every_task_ends_once() {
             ("policies.queue_limit", "0"),
         ] {
             let changes = [("policies.binding", binding), change];
-            let config = RunConfig::parse_with(SCENARIO, &changes).unwrap();
+            let scenario = Scenario::parse_with(SCENARIO, &changes).unwrap();
             let mut trace = Trace::new(100_000);
-            World::from_config(&config).unwrap().run(Time::NEVER, &mut trace);
+            World::new(&scenario).unwrap().run(Time::NEVER, &mut trace);
 
             let mut in_memory = BTreeSet::new();
             let mut ended = 0;
@@ -45,6 +45,6 @@ fn memory_never_overflows_and_every_task_ends_once() {
 
 #[test]
 fn a_control_plane_is_refused() {
-    let error = RunConfig::parse_with(SCENARIO, &[("control", "raft")]).unwrap_err();
+    let error = Scenario::parse_with(SCENARIO, &[("control", "raft")]).unwrap_err();
     assert!(error.to_string().contains("a single dispatcher"), "{error}");
 }

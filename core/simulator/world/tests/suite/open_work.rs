@@ -2,7 +2,7 @@
 
 use crate::measured_window::{assert_metrics, run};
 use switchyard_base::clock::Time;
-use switchyard_scenario::RunConfig;
+use switchyard_scenario::Scenario;
 use switchyard_world::expect::measured_value;
 use switchyard_world::world::World;
 
@@ -32,8 +32,8 @@ fn a_starved_task_counts_in_every_time() {
 
 #[test]
 fn a_goal_counts_open_work_before_the_run_is_over() {
-    let config = RunConfig::parse(&format!("{{version: 1, {STARVED}}}")).unwrap();
-    let mut world = World::from_config(&config).unwrap();
+    let scenario = Scenario::parse(&format!("{{version: 1, {STARVED}}}")).unwrap();
+    let mut world = World::new(&scenario).unwrap();
     world.run(Time(50_000_000), &mut ());
 
     let view = world.view();

@@ -2,7 +2,7 @@
 
 use switchyard_base::clock::Time;
 use switchyard_scenario::model::Model;
-use switchyard_scenario::{Input, RunConfig};
+use switchyard_scenario::{Input, Scenario};
 use switchyard_trace::trace::Fingerprint;
 use switchyard_world::world::{Parts, World};
 
@@ -10,9 +10,9 @@ const TASKS: &str = "workload: [{tasks: [{work: 2s}, {work: 3s}, {arrival: 4s, w
 
 fn build(keys: &str, parts: Parts) -> Result<World, String> {
     let text = format!("version: 1\nuntil: 20s\nnodes: [{{name: a}}, {{name: b}}]\n{keys}");
-    let config = RunConfig::parse(&text).unwrap();
-    config.check().unwrap();
-    World::from_checked_model(&Model::new(&config), parts).map_err(|problem| problem.message)
+    let scenario = Scenario::parse(&text).unwrap();
+    scenario.check().unwrap();
+    World::from_checked_model(&Model::new(&scenario), parts).map_err(|problem| problem.message)
 }
 
 /// Asserts that the run with `parts` has the events and the final view of the run with all parts.

@@ -7,7 +7,7 @@ mod relations;
 
 use crate::tiers::examples::assert_examples;
 use switchyard_base::clock::Time;
-use switchyard_scenario::RunConfig;
+use switchyard_scenario::Scenario;
 use switchyard_world::expect::measured_value;
 use switchyard_world::progress::Cause;
 use switchyard_world::world::World;
@@ -35,7 +35,7 @@ fn shards_stay_within_reach_of_their_readers() {
 #[test]
 fn shards_that_a_reader_could_not_reach_are_refused() {
     let parse = |first: &str, second: &str, data: &str| {
-        RunConfig::parse(&format!(
+        Scenario::parse(&format!(
             "{{version: 1, until: 1m, nodes: [{{name: web}}, {{name: db}}],
               services: [{{name: x}}, {{name: y}}, {{name: both, replicas: 2}}],
               workload: [{{class: a, {first}, tasks: [{{work: 1s}}]}},
@@ -65,7 +65,7 @@ fn shards_that_only_the_nodes_of_a_pool_could_read_are_refused() {
         "{version: 1, until: 1m, nodes: [{}], autoscale: {pools: [{name: p, node: {}, max: 1}]},
         workload: [{class: a, nodes: [p], tasks: [{work: 1s}]}],
         data: {shards: 4, size: 1, rate: 1, read_by: [a]}}";
-    let error = RunConfig::parse(text).unwrap_err();
+    let error = Scenario::parse(text).unwrap_err();
     assert!(error.message.contains("outside the pools"), "{error}");
 }
 
@@ -79,7 +79,7 @@ fn reads_fail_while_their_shard_follows_its_container() {
                     start: 500ms, service: 10ms, timeout: 1s, retry: {fixed: {attempts: 2, base: 1ms}}}],
         data: {shards: 1, size: 100, rate: 1, read_by: [reads]},
         script: [{at: 5s, update: {service: store, image: new}}]}";
-    let mut world = World::from_config(&RunConfig::parse(text).unwrap()).unwrap();
+    let mut world = World::new(&Scenario::parse(text).unwrap()).unwrap();
     world.run(Time::NEVER, &mut ());
 
     let metric = |name| measured_value(&world.view(), &world, name);
@@ -109,7 +109,7 @@ fn shards_are_not_reported_as_replicated_unless_they_were_repaired() {
             "{{version: 1, until: 1m, nodes: [{{count: 3}}], script: [{script}],
               data: {{shards: 9, size: 1, rate: 1, replicas: {replicas}}}}}"
         );
-        let mut world = World::from_config(&RunConfig::parse(&text).unwrap()).unwrap();
+        let mut world = World::new(&Scenario::parse(&text).unwrap()).unwrap();
         world.run(Time::NEVER, &mut ());
         assert_eq!(measured_value(&world.view(), &world, "data.replicated_at"), None, "{text}");
     }

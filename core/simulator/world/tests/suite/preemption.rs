@@ -1,6 +1,6 @@
 //! A preemption stops no more tasks than it needs, and the room that it frees is used.
 
-use crate::task_ends::{BINDINGS, config, ends};
+use crate::task_ends::{BINDINGS, ends, scenario};
 use switchyard_base::clock::Time;
 use switchyard_world::world::World;
 
@@ -56,7 +56,7 @@ fn a_plan_does_not_make_a_gang_start_and_stop_for_ever() {
         );
         let tasks = "{name: A, work: 7s, priority: 0}, {work: 3s, cpu: 2, priority: 1, after: [A]}, \
                      {work: 8s, cpu: 2, priority: 9, after: [A]}";
-        let mut world = World::from_config(&config(&keys, tasks)).unwrap();
+        let mut world = World::new(&scenario(&keys, tasks)).unwrap();
         world.run_with_step_limit(Time::NEVER, 10_000, &mut ());
         assert_eq!(world.tally().completed, 7, "{policy}");
     }

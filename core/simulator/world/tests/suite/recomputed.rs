@@ -10,7 +10,7 @@ use crate::seeds::check_seeds;
 use generator::Case;
 use observer::Observer;
 use switchyard_base::clock::Time;
-use switchyard_scenario::RunConfig;
+use switchyard_scenario::Scenario;
 use switchyard_world::expect::check_expectations;
 use switchyard_world::world::World;
 
@@ -23,14 +23,15 @@ fn goals_ready_containers_and_utilisations_follow_from_the_events() {
 }
 
 fn check(case: &Case) -> Result<(), String> {
-    let config = RunConfig::parse(&case.scenario.to_string()).map_err(|error| error.to_string())?;
-    let mut world = World::from_config(&config).unwrap();
+    let scenario =
+        Scenario::parse(&case.scenario.to_string()).map_err(|error| error.to_string())?;
+    let mut world = World::new(&scenario).unwrap();
     let mut observer = Observer::new(case);
     world.run(Time::NEVER, &mut observer);
     observer.advance(world.now().0);
 
     let view = world.view();
-    let results = check_expectations(&config.scenario, &view, &world);
+    let results = check_expectations(&scenario, &view, &world);
     assert!(!results.is_empty());
     for result in results {
         let expected = observer.metric(&result.name);

@@ -2,7 +2,7 @@
 //! a scan of all candidates.
 
 use switchyard_base::clock::Time;
-use switchyard_scenario::RunConfig;
+use switchyard_scenario::Scenario;
 use switchyard_trace::trace::Fingerprint;
 use switchyard_world::world::World;
 
@@ -34,9 +34,9 @@ fn large_tiers_keep_the_fingerprints_of_a_full_scan() {
         ("power_of_d_choices", "02f81a0ce63c1d3d"),
     ];
     for (balancer, expected) in expected {
-        let config = RunConfig::parse_with(SCENARIO, &[("policies.balance", balancer)]).unwrap();
+        let scenario = Scenario::parse_with(SCENARIO, &[("policies.balance", balancer)]).unwrap();
         let mut fingerprint = Fingerprint::default();
-        World::from_config(&config).unwrap().run(Time::NEVER, &mut fingerprint);
+        World::new(&scenario).unwrap().run(Time::NEVER, &mut fingerprint);
         assert_eq!(fingerprint.to_string(), expected, "{balancer}");
     }
 }

@@ -1,7 +1,7 @@
 //! Tests of random disk faults on control nodes whose healthy disks already take time.
 
 use switchyard_base::clock::Time;
-use switchyard_scenario::RunConfig;
+use switchyard_scenario::Scenario;
 use switchyard_world::world::World;
 
 fn world_with_faults(rates: &str) -> World {
@@ -13,7 +13,7 @@ workload: [{{tasks: [{{work: 1ms, arrival: 5s}}]}}]
 control: {{raft: {{sync: 20ms}}}}
 faults: {{until: 1s, random: {{{rates}}}}}"
     );
-    World::from_config(&RunConfig::parse(&text).unwrap()).unwrap()
+    World::new(&Scenario::parse(&text).unwrap()).unwrap()
 }
 
 #[test]

@@ -2,7 +2,7 @@
 
 use switchyard_base::clock::{Duration, Time};
 use switchyard_base::failure::Failure;
-use switchyard_scenario::RunConfig;
+use switchyard_scenario::Scenario;
 use switchyard_trace::trace::Fingerprint;
 use switchyard_world::system::{REPLICAS_MAX, SystemHistory, TierKind, WINDOWS_MAX};
 use switchyard_world::view::Health;
@@ -31,7 +31,7 @@ workload: [{class: web, arrivals: {deterministic: {every: 10ms}}, service: {fixe
 ";
 
 fn new_world(text: &str, changes: &[(&str, &str)]) -> World {
-    World::from_config(&RunConfig::parse_with(text, changes).unwrap()).unwrap()
+    World::new(&Scenario::parse_with(text, changes).unwrap()).unwrap()
 }
 
 fn record(text: &str, changes: &[(&str, &str)]) -> SystemHistory {

@@ -1,26 +1,26 @@
 //! A helper for tests that compare the ends of a few tasks with a schedule derived by hand.
 
 use switchyard_base::clock::Time;
-use switchyard_scenario::RunConfig;
+use switchyard_scenario::Scenario;
 use switchyard_trace::trace::{EventKind, Trace};
 use switchyard_world::world::World;
 
 pub const BINDINGS: [&str; 2] = ["early", "late"];
 
 /// Returns the scenario with the top-level keys `keys` and the list `tasks`, both in YAML.
-pub fn config(keys: &str, tasks: &str) -> RunConfig {
+pub fn scenario(keys: &str, tasks: &str) -> Scenario {
     let text = format!("{{version: 1, {keys}, workload: [{{tasks: [{tasks}]}}]}}");
-    RunConfig::parse(&text).unwrap_or_else(|error| panic!("{error}\n{text}"))
+    Scenario::parse(&text).unwrap_or_else(|error| panic!("{error}\n{text}"))
 }
 
 /// Runs the scenario of [`config`], and returns the result of [`run_to_ends`].
 pub fn ends(keys: &str, tasks: &str) -> Vec<f64> {
-    run_to_ends(&config(keys, tasks))
+    run_to_ends(&scenario(keys, tasks))
 }
 
 /// Returns the second at which each task finishes, in the order of arrival.
-pub fn run_to_ends(config: &RunConfig) -> Vec<f64> {
-    let mut world = World::from_config(config).unwrap();
+pub fn run_to_ends(scenario: &Scenario) -> Vec<f64> {
+    let mut world = World::new(scenario).unwrap();
     let mut trace = Trace::new(1_000_000);
     world.run(Time::NEVER, &mut trace);
     assert_eq!(world.violation(), None);

@@ -1,7 +1,7 @@
 //! Conditions on a task agree with its events, however long ago it ended.
 
 use switchyard_base::clock::Time;
-use switchyard_scenario::RunConfig;
+use switchyard_scenario::Scenario;
 use switchyard_trace::predicate::{Facts as _, TaskState};
 use switchyard_trace::trace::{DecisionCandidate, Event, EventKind, Sink};
 use switchyard_world::world::World;
@@ -28,7 +28,7 @@ impl Sink for Ends {
 fn world(system: &str) -> World {
     let system = system.replace("EARLY", EARLY).replace("LATER", LATER);
     let text = format!("{{version: 1, until: 8s, nodes: [{{}}], {system}}}");
-    World::from_config(&RunConfig::parse(&text).unwrap()).unwrap()
+    World::new(&Scenario::parse(&text).unwrap()).unwrap()
 }
 
 #[test]
@@ -94,7 +94,7 @@ fn the_details_of_a_preempted_task_agree_with_the_view() {
             "{{version: 1, until: 40s, nodes: [{{}}], {keys},
               workload: [{{tasks: [{{work: 10s}}, {{work: 10s}}]}}]}}"
         );
-        let mut world = World::from_config(&RunConfig::parse(&text).unwrap()).unwrap();
+        let mut world = World::new(&Scenario::parse(&text).unwrap()).unwrap();
         let mut preempted_count = 0;
         for second in 1..16 {
             world.run(Time(second * 1_000_000 + 500_000), &mut Ends::default());

@@ -11,16 +11,16 @@ mod waste;
 mod theory;
 
 use switchyard_base::clock::Time;
-use switchyard_scenario::RunConfig;
+use switchyard_scenario::Scenario;
 use switchyard_world::expect::measured_value;
 use switchyard_world::world::World;
 
 /// Runs the scenario `text` with `overrides`, and returns a function that looks up its metrics. A
 /// metric without a value is NaN, which is close to nothing.
 fn run(text: &str, overrides: &[(&str, &str)]) -> impl Fn(&str) -> f64 + use<> {
-    let config = RunConfig::parse_with(text, overrides)
+    let scenario = Scenario::parse_with(text, overrides)
         .unwrap_or_else(|error| panic!("{error}: {overrides:?}"));
-    let mut world = World::from_config(&config).unwrap();
+    let mut world = World::new(&scenario).unwrap();
     world.run(Time::NEVER, &mut ());
     assert!(world.violation().is_none(), "an invariant is violated: {overrides:?}");
     let view = world.view();

@@ -1,9 +1,9 @@
 //! The disciplines whose ranks change with time: aging, response ratios and laxities.
 
-use crate::task_ends::{BINDINGS, config, ends, run_to_ends};
+use crate::task_ends::{BINDINGS, ends, run_to_ends, scenario};
 use switchyard_base::clock::Time;
 use switchyard_base::rng::Rng;
-use switchyard_scenario::RunConfig;
+use switchyard_scenario::Scenario;
 use switchyard_world::world::World;
 
 const AGING: &str = "{priority: {aging_interval: 1s}}";
@@ -30,7 +30,7 @@ fn an_aged_task_preempts_from_the_queue_of_a_tier() {
             "{{version: 1, nodes: [{{}}], workload: [{{binding: {binding}, \
              queue: {PREEMPTIVE_AGING}, tasks: [{URGENT_AND_PATIENT}]}}]}}"
         );
-        assert_eq!(run_to_ends(&RunConfig::parse(&text).unwrap()), [101.0, 6.0], "{binding}");
+        assert_eq!(run_to_ends(&Scenario::parse(&text).unwrap()), [101.0, 6.0], "{binding}");
     }
 }
 
@@ -46,7 +46,7 @@ fn an_overtaking_that_never_happens_does_not_prolong_the_run() {
         let keys =
             format!("nodes: [{{}}], policies: {{binding: {binding}, queue: {PREEMPTIVE_AGING}}}");
         let mut world =
-            World::from_config(&config(&keys, "{work: 2s}, {work: 1s, priority: 99}")).unwrap();
+            World::new(&scenario(&keys, "{work: 2s}, {work: 1s, priority: 99}")).unwrap();
         world.run(Time::NEVER, &mut ());
         assert_eq!(world.now().as_secs_f64(), 3.0, "{binding}");
     }
@@ -126,7 +126,7 @@ fn least_laxity_says_what_it_assumes_for_nodes_of_different_speeds() {
             "nodes: [{{name: a}}, {{name: b, speed: 2}}], \
              policies: {{binding: {binding}, queue: least_laxity}}"
         );
-        assert_eq!(config(&keys, "{work: 4s, deadline: 9s}").notes().len(), count, "{binding}");
+        assert_eq!(scenario(&keys, "{work: 4s, deadline: 9s}").notes().len(), count, "{binding}");
     }
 }
 

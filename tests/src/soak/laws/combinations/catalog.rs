@@ -7,7 +7,7 @@ use std::collections::BTreeMap;
 use std::fs;
 use std::sync::LazyLock;
 use switchyard::rng::Rng;
-use switchyard::scenario::{RunConfig, from_text};
+use switchyard::scenario::{Scenario, from_text};
 
 /// The number of times that a seed draws its features, until the parser accepts them together.
 const DRAWS_MAX: usize = 50;
@@ -41,7 +41,7 @@ pub struct Combination {
     pub features: Vec<Feature>,
     pub equivalence: &'static str,
     /// The scenario under each variant of the equivalence.
-    pub configs: [RunConfig; 2],
+    pub scenarios: [Scenario; 2],
 }
 
 impl Catalog {
@@ -111,8 +111,8 @@ impl Combination {
             parse_with_overrides(&CATALOG.base.to_string(), &[overrides]).ok()
         };
         let [first, second] = &CATALOG.equivalences[equivalence];
-        let configs = [parse(first)?, parse(second)?];
-        Some(Self { seed, features, equivalence, configs })
+        let scenarios = [parse(first)?, parse(second)?];
+        Some(Self { seed, features, equivalence, scenarios })
     }
 }
 

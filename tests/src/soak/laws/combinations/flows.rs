@@ -72,7 +72,7 @@ fn check_inflow(run: &Run, window: &Window, tier: usize) -> Verdict {
 
 /// Checks the median, p99 and failed request of every window, replayed as the page does.
 pub fn waterfalls_add_up(run: &Run) -> Verdict {
-    let mut session = Session::from_config(run.config.clone()).expect("the scenario was checked");
+    let mut session = Session::new(run.scenario.clone()).expect("the scenario was checked");
     session.seek(Time::NEVER);
     let clients = run.system.windows.iter().map(|window| &window.clients);
     let mut applies = false;
@@ -95,7 +95,7 @@ mod tests {
 
     /// Returns the verdict of `law` after `falsify` has changed a window in which requests ended.
     fn falsified(law: fn(&Run) -> Verdict, falsify: fn(&mut Window)) -> Verdict {
-        let mut run = Run::new(&Combination::draw(0).configs[0]);
+        let mut run = Run::new(&Combination::draw(0).scenarios[0]);
         assert_eq!(law(&run), Ok(true));
         let window = run.system.windows.iter_mut().find(|window| window.clients.p99.is_some());
         falsify(Arc::make_mut(window.unwrap()));

@@ -3,7 +3,7 @@
 use std::collections::{BTreeMap, BTreeSet};
 use switchyard::clock::Time;
 use switchyard::ids::{ClassId, NodeId, TaskId};
-use switchyard::scenario::RunConfig;
+use switchyard::scenario::Scenario;
 use switchyard::system::SystemHistory;
 use switchyard::trace::{DecisionCandidate, Event, EventKind, ResilienceEvent, Sink, Site};
 use switchyard::view::LayerView;
@@ -16,7 +16,7 @@ const MIDWAY: Time = Time(900_000);
 const STEPS_MAX: u64 = 200_000;
 
 pub struct Run {
-    pub config: RunConfig,
+    pub scenario: Scenario,
     /// The world at `MIDWAY`.
     pub midway: World,
     pub world: World,
@@ -68,8 +68,8 @@ pub struct Task {
 }
 
 impl Run {
-    pub fn new(config: &RunConfig) -> Self {
-        let mut world = World::from_config(config).expect("the scenario was checked");
+    pub fn new(scenario: &Scenario) -> Self {
+        let mut world = World::new(scenario).expect("the scenario was checked");
         world.record_system();
         let mut history = History::default();
         assert!(world.run_with_step_limit(MIDWAY, STEPS_MAX, &mut history), "the run does not end");
@@ -79,7 +79,7 @@ impl Run {
             "the run does not end"
         );
         let system = world.system_history().expect("the system is recorded");
-        Self { config: config.clone(), midway, layers: world.layers(), world, history, system }
+        Self { scenario: scenario.clone(), midway, layers: world.layers(), world, history, system }
     }
 
     /// Checks that both runs have the same requests, with the same times and results.

@@ -24,7 +24,7 @@ pub fn critical_paths_add_up(run: &Run) -> Result<bool, String> {
     let Some(longest) = (0..requests.len()).max_by_key(|id| latency(run, &requests[*id])) else {
         return Ok(false);
     };
-    let world = World::from_config(&run.config).expect("the scenario was checked");
+    let world = World::new(&run.scenario).expect("the scenario was checked");
     for id in [longest, requests.len() / 2].map(|id| RequestId(id as u32)) {
         let tree = world.request_spans(RequestChoice::Id(id)).map_err(|error| error.to_string())?;
         check_path(run, id, &tree)?;
@@ -34,7 +34,7 @@ pub fn critical_paths_add_up(run: &Run) -> Result<bool, String> {
 
 /// Checks that the critical path of `tree` leads from the start of request `id` to its end.
 pub fn check_path(run: &Run, id: RequestId, tree: &SpanTree) -> Result<bool, String> {
-    let text = run.config.to_yaml();
+    let text = run.scenario.to_yaml();
     let is_possible = |kind| {
         let words = PRECONDITIONS.iter().find(|(phase, _)| *phase == kind);
         !matches!(kind, SpanKind::Request | SpanKind::Attempt)

@@ -9,8 +9,8 @@ use switchyard::policy::{Family, ParamKind, Policy, Value};
 use switchyard::queue::{Item, QueuePolicy, RemainingWork};
 use switchyard::rng::Rng;
 use switchyard::scenario::{
-    Batch, Binding, Distribution, Input, Io, Network, NodeSpec, Policies, RunConfig, Scenario,
-    Source, Step, TaskSpec, VERSION,
+    Batch, Binding, Distribution, Input, Io, Network, NodeSpec, Policies, Scenario, Source, Step,
+    TaskSpec, VERSION,
 };
 
 /// Drawn times are multiples of this many microseconds, so that most divisions by a speed are
@@ -143,7 +143,7 @@ impl Case {
     }
 
     /// Returns the case as a scenario, whose network has no latency and a bandwidth of 1.
-    pub fn config(&self, seed: u64) -> RunConfig {
+    pub fn scenario(&self, seed: u64) -> Scenario {
         let case = self.clone();
         let mut workload = Vec::new();
         if !case.tasks.is_empty() {
@@ -152,7 +152,7 @@ impl Case {
         workload.extend(case.background);
 
         let latency = case.control.is_some().then_some(Distribution::Fixed(Duration::ZERO));
-        let mut config = RunConfig::from(Scenario {
+        let mut scenario = Scenario::from(Scenario {
             version: VERSION,
             seed,
             until: case.until,
@@ -165,9 +165,9 @@ impl Case {
             batch: (!case.batch.jobs.is_empty()).then(|| case.batch.into()),
             ..Scenario::default()
         });
-        config.additions.context_switch = case.context_switch;
-        config.additions.warm_up = case.warm_up;
-        config
+        scenario.context_switch = case.context_switch;
+        scenario.warm_up = case.warm_up;
+        scenario
     }
 
     fn draw_tasks(&mut self, rng: &mut Rng) {

@@ -5,13 +5,13 @@ use super::case::{Case, task_name};
 use super::system::System;
 use std::cell::OnceCell;
 use switchyard::clock::{Duration, Time};
-use switchyard::expect::measured_value;
 use switchyard::ids::{NodeId, TaskId};
 use switchyard::rng::Rng;
-use switchyard::scenario::{Policies, RunConfig, to_inline_yaml};
 use switchyard::trace::{DecisionCandidate, Event, EventKind, Rule, Sink};
 use switchyard::view::View;
 use switchyard::world::World;
+use switchyard_api::expect::measured_value;
+use switchyard_api::scenario::{Policies, Scenario, to_inline_yaml};
 
 /// The difference between two times that repeated rounding to microseconds can explain.
 pub const TOLERANCE: Duration = Duration::from_millis(1);
@@ -21,7 +21,7 @@ const STEPS_MAX: u64 = 200_000;
 pub struct Experiment {
     pub rng: Rng,
     pub seed: u64,
-    configs: Vec<RunConfig>,
+    scenarios: Vec<Scenario>,
 }
 
 pub struct Run {
@@ -53,12 +53,12 @@ pub struct Interval {
 
 impl Experiment {
     pub fn new(seed: u64, relation: &str) -> Self {
-        Self { rng: Rng::stream(seed, relation), seed, configs: Vec::new() }
+        Self { rng: Rng::stream(seed, relation), seed, scenarios: Vec::new() }
     }
 
     /// Runs `case`. Without an end time, all its tasks have to complete.
     pub fn run(&mut self, case: &Case) -> Result<Run, String> {
-        let mut run = self.run_config(case.config(self.seed))?;
+        let mut run = self.run_scenario(case.scenario(self.seed))?;
 
         // In a case without tasks, the first class is that of a job.
         run.tasks.truncate(case.tasks.len());
@@ -70,13 +70,13 @@ impl Experiment {
 
     pub fn run_system(&mut self, system: &System) -> Result<Run, String> {
         let text = system.text(self.seed);
-        let config = RunConfig::parse(&text).map_err(|error| format!("{error}\n{text}"))?;
-        self.run_config(config)
+        let scenario = Scenario::parse(&text).map_err(|error| format!("{error}\n{text}"))?;
+        self.run_scenario(scenario)
     }
 
-    fn run_config(&mut self, config: RunConfig) -> Result<Run, String> {
-        let world = World::from_config(&config);
-        self.configs.push(config);
+    fn run_scenario(&mut self, scenario: Scenario) -> Result<Run, String> {
+        let world = World::new(&scenario);
+        self.scenarios.push(scenario);
         let mut world = world.map_err(|problem| format!("invalid scenario: {problem:?}"))?;
 
         let mut recorder = Recorder { tasks: Vec::new(), took_office: Time::ZERO };
@@ -98,13 +98,16 @@ impl Experiment {
 
     /// Names the policies of the first run.
     pub fn describe_policies(&self) -> String {
-        let Some(config) = self.configs.first() else { return String::new() };
-        let Policies { binding, queue, balance, place: placement, .. } = &config.scenario.policies;
+        let Some(scenario) = self.scenarios.first() else { return String::new() };
+        let Policies { binding, queue, balance, place: placement, .. } = &scenario.policies;
         format!("{binding:?}, {}, {}, {}", queue.key(), balance.key(), placement.key())
     }
 
     pub fn format_scenarios(&self) -> String {
-        self.configs.iter().map(|config| format!("--- {}\n", to_inline_yaml(config))).collect()
+        self.scenarios
+            .iter()
+            .map(|scenario| format!("--- {}\n", to_inline_yaml(scenario)))
+            .collect()
     }
 }
 

@@ -4,10 +4,10 @@ use super::case::{Case, draw_policy, draw_time, one_in, pick, policy, task_name}
 use super::{Experiment, Relation, Verdict};
 use crate::soak::laws::{check_at_most, check_close};
 use switchyard::clock::{Duration, Time};
-use switchyard::ledger::RETAINED_TASK_RECORDS;
 use switchyard::predicate::{Facts, TaskState};
 use switchyard::race::Race;
 use switchyard::scenario::{Arrivals, Client, Distribution, Source};
+use switchyard_api::ledger::RETAINED_TASK_RECORDS;
 
 pub const RELATIONS: &[Relation] = &[
     ("additive_windows", additive_windows),
@@ -88,9 +88,9 @@ fn paired_difference(experiment: &mut Experiment) -> Verdict {
     let first_mean = experiment.run(&first)?.metric("all.turnaround.mean")?;
     let second_mean = experiment.run(&second)?.metric("all.turnaround.mean")?;
 
-    let config = first.config(experiment.seed);
+    let scenario = first.scenario(experiment.seed);
     let lanes = [("first", first.policies), ("second", second.policies)];
-    let mut race = Race::from_policies(&config, &lanes, 1).map_err(|error| error.to_string())?;
+    let mut race = Race::from_policies(&scenario, &lanes, 1).map_err(|error| error.to_string())?;
     while !race.advance(u64::MAX).map_err(|error| error.to_string())? {}
     let table = race.table();
     let paired = table.lanes[1].paired.as_ref().ok_or("the race has no paired difference")?;
@@ -152,7 +152,7 @@ fn final_facts(experiment: &mut Experiment) -> Verdict {
             class: "other".into(),
             start: Time::ZERO + Duration::from_secs(300),
             arrivals: Some(Arrivals::Deterministic { every: Duration::from_millis(100) }),
-            service: Some(Distribution::Fixed(Duration::from_millis(1))),
+            service: Some(Distribution::Fixed(Duration::from_millis(1)).into()),
             limit: Some(3 * RETAINED_TASK_RECORDS as u64),
             ..Source::default()
         });

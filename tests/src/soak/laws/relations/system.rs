@@ -13,7 +13,7 @@ use switchyard::guard::Guard;
 use switchyard::heal::Heal;
 use switchyard::policy::{Family, ParamKind, Policy, Value};
 use switchyard::rng::Rng;
-use switchyard::scenario::to_inline_yaml;
+use switchyard_api::scenario::to_inline_yaml;
 
 /// The work of a request in the tier `front`.
 pub const FRONT_WORK: Duration = Duration::from_millis(1);

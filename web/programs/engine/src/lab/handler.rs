@@ -2,9 +2,7 @@
 //! check), which caches its last verdict and probability curve. It needs no browser.
 
 use super::{replay, search};
-use switchyard::import::UnsupportedFormat;
-use switchyard::lab::replay::Replay;
-use switchyard::lab::{Builtin, Group, LabInput, builtins};
+use switchyard_api::import::UnsupportedFormat;
 use switchyard_diagram::{
     Caption, FailureEstimate, JudgedRecording, Options, TimeScale, View, criterion_definition,
     draw_failure_probability, text,
@@ -13,6 +11,8 @@ use switchyard_history::{ConsistencyCheck, Criterion};
 use switchyard_lab::protocol::{
     Catalogue, ConsistencyModel, DrawOptions, Example, RenderedSource, Reply, Request, SourceInfo,
 };
+use switchyard_laboratory::replay::Replay;
+use switchyard_laboratory::{Builtin, Group, LabInput, builtins};
 
 /// The built-in example that the page opens by default.
 const DEFAULT_BUILTIN: &str = "lock-without-fencing";

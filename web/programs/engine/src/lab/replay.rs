@@ -3,7 +3,6 @@
 
 mod cards;
 
-use switchyard::lab::replay::{Replay, ReplayEntry, ReplayMessage};
 use switchyard_api::consensus::Datum;
 use switchyard_api::ids::Seq;
 use switchyard_api::trace::MessageKind;
@@ -11,6 +10,7 @@ use switchyard_api::view::ProtocolView;
 use switchyard_diagram::svg::{Area, Colour, ColourScheme, Element, FONT_FAMILY, SvgBuilder};
 use switchyard_diagram::{Drawing, Language, Stop, Theme};
 use switchyard_lab::protocol::DrawOptions;
+use switchyard_laboratory::{replay::Replay, replay::ReplayEntry, replay::ReplayMessage};
 use switchyard_text::translate;
 use switchyard_view::pictures::cluster_state::{ClusterState, Entry, Message, Node, Priority};
 use switchyard_view::pictures::recorded::{Leadership, MESSAGES_MAX, progress_by_steps};
@@ -241,7 +241,7 @@ fn mark_stops(element: &mut Element, parts: &[ClickAction]) {
 #[cfg(test)]
 mod tests {
     use super::*;
-    use switchyard::lab::LabInput;
+    use switchyard_laboratory::LabInput;
 
     fn replay(steps: &str) -> Replay {
         let text = format!(

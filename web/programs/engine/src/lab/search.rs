@@ -2,9 +2,9 @@
 //! the lab page. The page cancels a search by terminating its web worker.
 
 use std::ops::Range;
-use switchyard::lab::LabInput;
 use switchyard_explore::{Progress, SearchLimits};
 use switchyard_lab::protocol::{Counterexample, Exploration, Reply};
+use switchyard_laboratory::LabInput;
 
 /// Returns the counterexample for the lowest of `seeds` under which `condition` becomes true.
 pub fn hunt(

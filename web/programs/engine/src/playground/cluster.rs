@@ -1,7 +1,7 @@
 //! Answers questions about a Kubernetes cluster.
 
 use std::cell::RefCell;
-use switchyard::cluster::{self, ClusterError, DUMP_LIMIT, File, Snapshot};
+use switchyard_api::cluster::{self, ClusterError, DUMP_LIMIT, File, Snapshot};
 use switchyard_browser::read;
 use switchyard_view::worker::cluster::{ClusterAnswer, ClusterQuestion, QueryFailure};
 

@@ -3,7 +3,7 @@
 use super::{PROGRESS_INTERVAL_MS, reply};
 use crate::quickjs::{Engine, LoadError};
 use std::cell::{Cell, RefCell};
-use switchyard::lab::external::Checker;
+use switchyard_laboratory::external::Checker;
 use switchyard_own_raft::{
     Batch, BatchResult, CodeError, FreePlan, FreeRun, Program, RuleKind, Schedule, Trace, Verdict,
 };

@@ -168,7 +168,7 @@ impl PuzzleSpec {
 
 /// Draws the picture of `run`, which is written as in a marker, at the time `at`.
 fn draw_run(run: &str, at: &str, runs: &RunCache, lang: Lang) -> Result<String> {
-    let session = Session::from_config(runs.config(&marker::parse_run(run)?)?)?;
+    let session = Session::new(runs.scenario(&marker::parse_run(run)?)?)?;
     let options = FigureOptions {
         kind: FigureKind::TopicPicture,
         lang,

@@ -41,7 +41,7 @@ pub(super) fn tier_fault_edit(form: Form, tier: usize, kind: FaultKind) -> Optio
     let target = match kind {
         FaultKind::Flush | FaultKind::Spike(_) => {
             let source =
-                kind.sources(&system.config).into_iter().find(|it| tier.sources.contains(it))?;
+                kind.sources(&system.scenario).into_iter().find(|it| tier.sources.contains(it))?;
             &system.scenario().workload[source].class
         }
         _ => tier.first_replica.as_ref()?,
@@ -71,7 +71,7 @@ pub fn fault_menu(scene: &Scene, state: &BuilderState) -> Html {
     let form = Form { scene, system: &state.system };
     let mut choices = Vec::new();
     for kind in FaultKind::ALL {
-        let first = || Some(state.system.tier_of(*kind.sources(&state.system.config).first()?));
+        let first = || Some(state.system.tier_of(*kind.sources(&state.system.scenario).first()?));
         let edit = tier_fault_edit(form, state.current_tier(), kind)
             .or_else(|| tier_fault_edit(form, first()?, kind));
         choices.push((kind.key(), scene.translate(kind.label()), edit));
@@ -138,7 +138,7 @@ fn target_select(form: Form, index: usize) -> Html {
     let fault = &system.faults[index];
     let mut names = match fault.kind {
         FaultKind::Flush | FaultKind::Spike(_) => {
-            let sources = fault.kind.sources(&system.config);
+            let sources = fault.kind.sources(&system.scenario);
             sources.iter().map(|source| scenario.workload[*source].class.clone()).collect()
         }
         _ => scenario.node_names(),

@@ -62,7 +62,7 @@ fn inputs(form: Form) -> Html {
 
 fn verdict(scene: &Scene, state: &BuilderState) -> Html {
     let lang = scene.ui.lang;
-    if let Some(start) = late_fault_starts(&state.system.config).first() {
+    if let Some(start) = late_fault_starts(&state.system.scenario).first() {
         return html! { <small>{ scene.translate_with(Text::BuildFaultTooLate, &[&format_time(*start)]) }</small> };
     }
 

@@ -24,7 +24,7 @@ pub(super) fn button(scene: &Scene, state: &BuilderState) -> Option<Html> {
         None => (Text::BuildFindMinimumWorkers, BuildRequest::StartSearch),
     };
     let system = &state.system;
-    let has_verdict = system.goal.is_some() && late_fault_starts(&system.config).is_empty();
+    let has_verdict = system.goal.is_some() && late_fault_starts(&system.scenario).is_empty();
     Some(html! {
         <button class="plain boxed builder-find" data-testid="build-find" disabled={!has_verdict}
             onclick={scene.command_callback(Command::to_mode(request))}>{ scene.translate(text) }</button>

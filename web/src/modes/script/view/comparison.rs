@@ -79,9 +79,9 @@ impl Component for Comparison {
 impl Comparison {
     fn begin(&mut self, cx: &Context<Self>) {
         let Props { scene, role } = cx.props();
-        let config = scene.frame.session().to_config();
+        let scenario = scene.frame.session().to_scenario();
         self.rivals = effective::script(scene.frame.session().model(), *role)
-            .map(|_| PolicyComparison::new(&config, *role, self.rivals.as_ref()));
+            .map(|_| PolicyComparison::new(&scenario, *role, self.rivals.as_ref()));
         self.run_slice(cx);
     }
 

@@ -107,18 +107,18 @@ mod tests {
         for (key, _) in BRIEFS {
             let assignment = Assignment::builtin(key).unwrap();
             let brief = assignment.brief().unwrap();
-            let shown = |config, change| {
-                allowed_setting(&TieredSystem::from_config(config), change, Lang::En)
+            let shown = |scenario, change| {
+                allowed_setting(&TieredSystem::from_scenario(scenario), change, Lang::En)
             };
             for change in brief.changes() {
-                let setting = shown(assignment.config(), change);
+                let setting = shown(assignment.scenario().clone(), change);
                 assert_ne!(setting.label, change.path, "{key}");
                 for entry in extreme_entries(&setting) {
                     let entered = setting.change(&entry, Lang::En).unwrap();
                     let mut design = Design::default();
                     design.set(&entered.path, from_text(&entered.yaml).unwrap());
                     assert_eq!(
-                        shown(brief.config(&design, 1).unwrap(), change).value,
+                        shown(brief.scenario(&design, 1).unwrap(), change).value,
                         entry,
                         "{key}"
                     );
@@ -130,7 +130,7 @@ mod tests {
     #[test]
     fn a_tier_that_cannot_change_comes_last_with_its_cores() {
         let assignment = Assignment::builtin("design-headroom").unwrap();
-        let system = TieredSystem::from_config(assignment.config());
+        let system = TieredSystem::from_scenario(assignment.scenario().clone());
         let table = ChangeTable::new(&system, assignment.brief().unwrap().changes(), Lang::En);
         let rows: Vec<_> = table.rows.iter().map(|row| (row.name.as_str(), row.cores)).collect();
         assert_eq!(rows, [("web", 8.0), ("database", 4.0), ("mail", 3.0), ("cache", 1.0)]);

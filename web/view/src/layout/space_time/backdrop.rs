@@ -143,10 +143,10 @@ mod tests {
     use super::*;
     use crate::player::Player;
     use switchyard_api::clock::Duration;
-    use switchyard_api::scenario::{RunConfig, Step};
+    use switchyard_api::scenario::{Scenario, Step};
 
     fn player(scenario: &str) -> Player {
-        Player::new(RunConfig::parse(scenario).unwrap()).unwrap()
+        Player::new(Scenario::parse(scenario).unwrap()).unwrap()
     }
 
     /// Returns the start and the end of each bar that begins in `window`, the latest first.

@@ -312,7 +312,7 @@ fn failure_caption(model: &AutoscaleModel) -> Option<StageCaption> {
     let (failed, due) = containers()
         .filter(|it| it.status == ContainerStatus::BackingOff)
         .find_map(|it| Some((it, it.due?)))?;
-    let longest = format_delay(model.scenario.services().get(failed.service.index())?.restart.max);
+    let longest = format_delay(model.scenario.services.get(failed.service.index())?.restart.max);
     Some(StageCaption {
         text: fill_text(
             model,

@@ -11,7 +11,7 @@ use switchyard_api::scenario::model::Model;
 use switchyard_api::scenario::{Condition, HorizontalScaling, Input, ScaleMetric};
 
 pub fn knob(model: &Model, lang: Lang) -> Option<Knob> {
-    if let Some(autoscale) = model.autoscale() {
+    if let Some(autoscale) = &model.autoscale {
         if let Some(spec) = autoscale.services.first() {
             return Some(scaler_knob(spec, lang));
         }
@@ -26,7 +26,7 @@ pub fn knob(model: &Model, lang: Lang) -> Option<Knob> {
         return Some(Knob::categorical(name, current, &["false", "true"], switch));
     }
 
-    let mut services = model.services().iter().enumerate();
+    let mut services = model.services.iter().enumerate();
     // For a service whose containers fail, the knob sets the longest restart back-off.
     if let Some((index, spec)) = services.clone().find(|(_, spec)| spec.fails.is_some()) {
         let presets = [1.0, 3.0, 6.0, 12.0, 30.0, 60.0]
@@ -41,7 +41,7 @@ pub fn knob(model: &Model, lang: Lang) -> Option<Knob> {
     }
 
     let is_updated = |name: &str| {
-        model.script().iter().any(|it| matches!(&it.input, Input::Update(to) if to.service == name))
+        model.script.iter().any(|it| matches!(&it.input, Input::Update(to) if to.service == name))
     };
     let Some((index, spec)) = services.find(|(_, spec)| is_updated(&spec.name)) else {
         return dependency_knob(model, lang);
@@ -65,7 +65,7 @@ pub fn knob(model: &Model, lang: Lang) -> Option<Knob> {
 /// Returns a knob for the first dependency on a service with a health check: whether it waits for
 /// that check.
 fn dependency_knob(model: &Model, lang: Lang) -> Option<Knob> {
-    let services = model.services();
+    let services = &model.services;
     for (index, spec) in services.iter().enumerate() {
         for (name, condition) in &spec.depends_on {
             let current = match condition {

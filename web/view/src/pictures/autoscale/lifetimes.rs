@@ -91,7 +91,7 @@ impl Lifetimes {
             EventKind::ContainerStarted { container, .. } => {
                 let spec = self
                     .row(container)
-                    .and_then(|row| model.scenario.services().get(row.service.index()));
+                    .and_then(|row| model.scenario.services.get(row.service.index()));
                 let has_health_check = spec.is_some_and(|it| {
                     it.health.is_some() || it.readiness.is_some() || it.startup.is_some()
                 });

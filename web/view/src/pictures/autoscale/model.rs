@@ -39,20 +39,16 @@ impl<'a> AutoscaleModel<'a> {
     pub fn new(frame: &'a Frame, session: &'a Session, lang: Lang) -> Self {
         let world = frame.world_in(session);
         let scenario = session.model();
-        let scaler = scenario
-            .autoscale()
-            .as_ref()
-            .and_then(|autoscale| autoscale.services.first())
-            .and_then(|spec| {
-                let service =
-                    frame.view.services.iter().find(|service| service.name == spec.service)?;
-                Some(Scaler { spec, service, decision: world.last_autoscaler_iteration(0) })
-            });
-        let elastic = if scenario.autoscale().is_some() {
-            frame.view.metrics.elastic.as_deref()
-        } else {
-            None
-        };
+        let scaler =
+            scenario.autoscale.as_ref().and_then(|autoscale| autoscale.services.first()).and_then(
+                |spec| {
+                    let service =
+                        frame.view.services.iter().find(|service| service.name == spec.service)?;
+                    Some(Scaler { spec, service, decision: world.last_autoscaler_iteration(0) })
+                },
+            );
+        let elastic =
+            if scenario.autoscale.is_some() { frame.view.metrics.elastic.as_deref() } else { None };
         Self { frame, scenario, world, lang, elastic, scaler }
     }
 
@@ -109,7 +105,7 @@ impl<'a> AutoscaleModel<'a> {
     /// Returns the maximum number of containers and the minimum number of ready ones during a
     /// rolling update of `service`.
     pub fn rollout_bounds(&self, service: &ServiceView) -> [String; 2] {
-        let spec = self.scenario.services().get(service.id.index());
+        let spec = self.scenario.services.get(service.id.index());
         let (surge, unavailable) = spec.map_or((0, 0), |spec| spec.update.bounds(service.desired));
         [service.desired.saturating_add(surge), service.desired.saturating_sub(unavailable)]
             .map(|it| it.to_string())

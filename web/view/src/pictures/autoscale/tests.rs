@@ -185,11 +185,11 @@ fn the_knob_changes_the_result() {
         "spot-and-consolidation",
         "crash-loop",
     ] {
-        let config = builtin::config(key).unwrap();
+        let scenario = builtin::scenario(key).unwrap();
         // The knob is the UI control that varies the scenario's most important setting.
-        let knob = (PICTURE.knob)(&Model::new(&config), Lang::En).unwrap();
+        let knob = (PICTURE.knob)(&Model::new(&scenario), Lang::En).unwrap();
         let result = |choice: &crate::pictures::KnobChoice| {
-            let mut player = Player::new(choice.apply_to(&config).unwrap()).unwrap();
+            let mut player = Player::new(choice.apply_to(&scenario).unwrap()).unwrap();
             player.seek(Time::NEVER);
             (PICTURE.caption)(&player.frame(), Lang::En)
         };

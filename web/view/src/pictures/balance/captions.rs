@@ -228,11 +228,12 @@ fn trouble_text(frame: &Frame, lang: Lang, recent: &RecentPicks) -> Option<Strin
     let failed = recent.count(|pick| pick.is_first && pick.has_failed);
 
     if let Some(down) = worker_names(frame, lang, |worker| worker.health == Health::Crashed) {
-        let text = match (stranded_tasks(frame).is_empty(), frame.session().model().detect()) {
-            (true, _) => Text::BalanceNowDown,
-            (false, Some(_)) => Text::BalanceNowStuck,
-            (false, None) => Text::BalanceNowStuckForGood,
-        };
+        let text =
+            match (stranded_tasks(frame).is_empty(), &frame.session().model().policies.detect) {
+                (true, _) => Text::BalanceNowDown,
+                (false, Some(_)) => Text::BalanceNowStuck,
+                (false, None) => Text::BalanceNowStuckForGood,
+            };
         return Some(fill_text(lang, text, &[&down]));
     }
     if let Some(paused) = worker_names(frame, lang, |worker| worker.health == Health::Paused) {

@@ -8,7 +8,7 @@ use crate::pictures::{Knob, KnobChoice};
 use crate::text::{Lang, Text};
 use switchyard_api::dist::Arrivals;
 use switchyard_api::policy::{Family, Policy, Value};
-use switchyard_api::scenario::model::{ArrivalProcess, Model};
+use switchyard_api::scenario::model::Model;
 use switchyard_api::scenario::{Binding, SCENARIO_NODES_MAX};
 
 pub fn knob(model: &Model, lang: Lang) -> Option<Knob> {
@@ -17,11 +17,11 @@ pub fn knob(model: &Model, lang: Lang) -> Option<Knob> {
         .or_else(|| choices_knob(model, lang))
         .or_else(|| {
             // `places` holds the geographic coordinates of regions.
-            let presets: &[&str] = if !model.network().places.is_empty() {
+            let presets: &[&str] = if !model.network.places.is_empty() {
                 &["geoproximity", "geo", "least_connections"]
-            } else if model.nodes().iter().any(|node| node.region.is_some()) {
+            } else if model.nodes.iter().any(|node| node.region.is_some()) {
                 &["geo", "priority_failover", "locality_weighted", "least_connections"]
-            } else if model.nodes().iter().any(|node| node.weight != 1) {
+            } else if model.nodes.iter().any(|node| node.weight != 1) {
                 &WEIGHTED_BALANCER_PRESETS
             } else {
                 &["random", "round_robin", "least_connections", "peak_ewma", "greedy"]
@@ -80,7 +80,7 @@ fn with_param<F: Family>(policy: &Policy<F>, param: &str, value: f64) -> Policy<
 }
 
 fn heal_knob(model: &Model, lang: Lang) -> Option<Knob> {
-    let rules = model.heal();
+    let rules = &model.policies.heal;
     rules.0.iter().enumerate().find_map(|(index, rule)| {
         let (label, param, presets): (_, _, &[f64]) = match rule.key() {
             "migrate" => (Text::BalanceKnobMigrationGap, "gap", &[2.0, 4.0, 8.0, 16.0]),
@@ -108,7 +108,7 @@ fn heal_knob(model: &Model, lang: Lang) -> Option<Knob> {
 
 fn choices_knob(model: &Model, lang: Lang) -> Option<Knob> {
     let worker_count =
-        model.nodes().iter().map(|node| f64::from(node.count)).sum::<f64>().clamp(4.0, 100.0);
+        model.nodes.iter().map(|node| f64::from(node.count)).sum::<f64>().clamp(4.0, 100.0);
     (model.balance().value.key() == "power_of_d_choices").then(|| {
         balancer_param_knob(
             model,
@@ -128,15 +128,12 @@ fn late_binding_knob(model: &Model, lang: Lang) -> Option<Knob> {
 
     let load_fluctuates = model.sources().any(|it| {
         matches!(
-            it.arrivals(),
-            Some(
-                ArrivalProcess::Table(_)
-                    | ArrivalProcess::Basic(Arrivals::Bursty { .. } | Arrivals::Diurnal { .. })
-            )
+            it.arrivals.as_ref(),
+            Some(Arrivals::Table(_) | Arrivals::Bursty { .. } | Arrivals::Diurnal { .. })
         )
     });
     if load_fluctuates
-        && let [nodes] = model.nodes()
+        && let [nodes] = &model.nodes[..]
         && (2..=SCENARIO_NODES_MAX / 2).contains(&usize::from(nodes.count))
     {
         let current = f64::from(nodes.count);
@@ -151,13 +148,14 @@ fn late_binding_knob(model: &Model, lang: Lang) -> Option<Knob> {
         let label = if key == "late" { Text::BalanceKnobLate } else { Text::BalanceKnobEarly };
         KnobChoice::new(lang.translate(label), "policies.binding", key)
     };
-    (model.place().key() == "balancer" && model.sources().all(|source| source.keys().is_none()))
-        .then(|| {
-            Knob::categorical(
-                lang.translate(Text::BalanceKnobQueues),
-                "late",
-                &["late", "early"],
-                choice,
-            )
-        })
+    (model.policies.place.key() == "balancer"
+        && model.sources().all(|source| source.keys().is_none()))
+    .then(|| {
+        Knob::categorical(
+            lang.translate(Text::BalanceKnobQueues),
+            "late",
+            &["late", "early"],
+            choice,
+        )
+    })
 }

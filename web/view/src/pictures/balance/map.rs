@@ -62,12 +62,12 @@ impl<'a> RegionMap<'a> {
             return None;
         }
         for source in scenario.sources() {
-            let class = frame.view.classes.iter().find(|class| class.name == source.class());
-            if let (Some(name), Some(class)) = (source.region(), class) {
+            let class = frame.view.classes.iter().find(|class| class.name == source.class);
+            if let (Some(name), Some(class)) = (&source.region, class) {
                 find_or_insert(&mut regions, name)?.classes.push(class.id);
             }
         }
-        let network = scenario.network();
+        let network = &scenario.network;
         for region in &mut regions {
             region.location = network
                 .places

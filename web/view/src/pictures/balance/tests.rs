@@ -179,11 +179,12 @@ fn every_kind_of_knob_changes_the_result() {
         "canary",
         "by-distance",
     ] {
-        let config = builtin::config(key).unwrap().into_overridden(&[("until", "20s")]).unwrap();
+        let scenario =
+            builtin::scenario(key).unwrap().into_overridden(&[("until", "20s")]).unwrap();
         // The knob is the one scenario setting that the user can adjust from the picture.
-        let knob = (PICTURE.knob)(&Model::new(&config), Lang::En).unwrap();
+        let knob = (PICTURE.knob)(&Model::new(&scenario), Lang::En).unwrap();
         let [original, last] = [knob.chosen, knob.choices.len() - 1].map(|index| {
-            let mut player = Player::new(knob.choices[index].apply_to(&config).unwrap()).unwrap();
+            let mut player = Player::new(knob.choices[index].apply_to(&scenario).unwrap()).unwrap();
             player.seek(Time::NEVER);
             (PICTURE.caption)(&player.frame(), Lang::En).text
         });

@@ -303,10 +303,10 @@ pub fn track_span(model: &Model) -> f64 {
 
     let mut wanted = 0.0_f64;
     for source in model.sources() {
-        if let Some(service) = source.service() {
+        if let Some(service) = source.service.as_ref() {
             wanted = wanted.max(7.0 * service.mean().as_secs_f64());
         }
-        for task in source.tasks().iter().take(LISTED_TASKS_READ) {
+        for task in source.tasks.iter().take(LISTED_TASKS_READ) {
             wanted = wanted.max(1.5 * task.work.as_secs_f64());
         }
     }

@@ -142,7 +142,7 @@ fn texts_do_not_overlap_for_any_protocol_size_or_node_count() {
 #[test]
 fn texts_of_built_in_scenarios_neither_overlap_nor_end_in_an_ellipsis() {
     let mut errors = Vec::new();
-    for (key, _) in builtin::ALL_SCENARIOS.iter().step_by(quick_or_full(5, 1)) {
+    for (key, _) in builtin::SCENARIOS.iter().step_by(quick_or_full(5, 1)) {
         let mut player = player(key);
         player.seek(Time(8_000_000));
         let frame = player.frame();

@@ -26,7 +26,7 @@ use std::collections::BTreeSet;
 use switchyard_api::clock::{Duration, Time};
 use switchyard_api::ids::Seq;
 use switchyard_api::rng::Rng;
-use switchyard_api::scenario::{All, Input, Intervention};
+use switchyard_api::scenario::{All, Input};
 use switchyard_api::trace::{EventKind, MessageKind};
 use switchyard_api::view::{Health, MessageView};
 use switchyard_diagram::svg::{Colour, Element, SvgBuilder};
@@ -218,11 +218,11 @@ fn random_action(rng: &mut Rng, frame: &Frame) -> Input {
                 nodes.iter().map(|node| node.name.clone()).partition(|_| rng.below(2) == 0);
             Input::Partition(vec![left, right])
         }
-        (_, 7, _) => Intervention::MendLink(&name, &other).into(),
+        (_, 7, _) => Input::MendLink(name.to_string(), other.to_string()),
         (_, 8 | 9, _) => Input::Heal(All::All),
         (_, 10, Some(message)) => Input::Drop(message.id.0),
         (_, 11, Some(message)) => {
-            Intervention::DelayMessage { message: message.id.0, by: Duration::SECOND }.into()
+            Input::DelayMessage { message: message.id.0, by: Duration::SECOND }
         }
         _ => frame.session().task_input().unwrap(),
     }

@@ -145,16 +145,16 @@ fn unit_labels_match_the_view() {
 #[test]
 fn each_knob_changes_the_result() {
     let scenarios =
-        builtin::ALL_SCENARIOS.iter().map(|(key, _)| (*key, builtin::config(key).unwrap()));
-    for (key, config) in scenarios
+        builtin::SCENARIOS.iter().map(|(key, _)| (*key, builtin::scenario(key).unwrap()));
+    for (key, scenario) in scenarios
         .filter(|(_, it)| PictureKind::from_model(&Model::new(it)) == PictureKind::Detector)
     {
         let result = |choice: &KnobChoice| {
-            let mut player = Player::new(choice.apply_to(&config).unwrap()).unwrap();
+            let mut player = Player::new(choice.apply_to(&scenario).unwrap()).unwrap();
             player.seek(Time::NEVER);
             (PICTURE.caption)(&player.frame(), Lang::En)
         };
-        let knob = (PICTURE.knob)(&Model::new(&config), Lang::En).unwrap();
+        let knob = (PICTURE.knob)(&Model::new(&scenario), Lang::En).unwrap();
         let original = result(&knob.choices[knob.chosen]);
         assert!(knob.choices.iter().any(|choice| result(choice) != original), "{key}");
     }

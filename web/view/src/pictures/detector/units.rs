@@ -53,7 +53,7 @@ pub fn all_units(frame: &Frame) -> Vec<Unit<'_>> {
 
 /// Returns the number of serving units and the number required, as strings.
 pub fn serving_counts(frame: &Frame, units: &[Unit]) -> [String; 2] {
-    let needed = frame.session().model().redundancy().map_or(0, |it| it.needed);
+    let needed = frame.session().model().redundancy.map_or(0, |it| it.needed);
     [
         units.iter().filter(|unit| unit.state == UnitState::Serving).count().to_string(),
         needed.to_string(),
@@ -289,7 +289,7 @@ pub fn history(frame: &Frame, lang: Lang, needed: usize) -> Vec<Timeline> {
 /// few dozen failures are expected.
 pub fn draw_history(svg: &mut SvgBuilder, canvas: &Canvas, area: Area) {
     let frame = canvas.frame;
-    let Some(redundancy) = *frame.session().model().redundancy() else { return };
+    let Some(redundancy) = *&frame.session().model().redundancy else { return };
     let timelines = history(frame, canvas.lang, redundancy.needed as usize);
 
     let trace = frame.trace();
@@ -342,7 +342,7 @@ pub fn draw_spare_options(
 
     let body = draw_title(svg, area, canvas.translate(Text::DetectorAvailabilityBySpares));
     let max_nines = metrics.options.iter().map(|option| option.nines).fold(1.0, f64::max);
-    let needed = canvas.frame.session().model().redundancy().map_or(0, |it| it.needed);
+    let needed = canvas.frame.session().model().redundancy.map_or(0, |it| it.needed);
     let current_spares = all_units(canvas.frame).len().saturating_sub(needed as usize);
 
     for (index, option) in metrics.options.iter().enumerate() {

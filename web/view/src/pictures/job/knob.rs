@@ -13,8 +13,8 @@ use switchyard_api::scenario::model::Model;
 
 pub fn knob(model: &Model, lang: Lang) -> Option<Knob> {
     // Speculative execution requires the scenario to have an end time.
-    if let Some(batch) = model.batch()
-        && model.until().is_some()
+    if let Some(batch) = &model.batch
+        && model.until.is_some()
     {
         let choice_label = |key: &str| {
             lang.translate(if key == "true" { Text::JobKnobSpeculate } else { Text::JobKnobNever })
@@ -28,11 +28,11 @@ pub fn knob(model: &Model, lang: Lang) -> Option<Knob> {
         ));
     }
 
-    let first = model.nodes().first()?;
-    let tasks = || model.sources().flat_map(|source| source.tasks());
-    let nodes: usize = model.nodes().iter().map(|node| usize::from(node.count)).sum();
+    let first = model.nodes.first()?;
+    let tasks = || model.workload.iter().flat_map(|source| &source.tasks);
+    let nodes: usize = model.nodes.iter().map(|node| usize::from(node.count)).sum();
     let placement_knob = |presets: &[&str]| {
-        policy_knob::<Place>(lang, Text::PlacementRule, model.place().key(), presets)
+        policy_knob::<Place>(lang, Text::PlacementRule, model.policies.place.key(), presets)
     };
 
     Some(if *model.binding().value != Binding::Late || tasks().nth(nodes).is_none() {
@@ -52,7 +52,7 @@ pub fn knob(model: &Model, lang: Lang) -> Option<Knob> {
         Knob::numeric(&label, first.speed, &[0.25, 0.5, 1.0, 2.0, 4.0], choice)
     } else if tasks().any(|task| !task.after.is_empty()) {
         placement_knob(&["first_fit", "heft", "cpop"])
-    } else if model.nodes().iter().any(|node| node.speed != first.speed) {
+    } else if model.nodes.iter().any(|node| node.speed != first.speed) {
         placement_knob(&["balancer", "assignment", "min_min", "max_min", "sufferage"])
     } else {
         policy_knob::<Queue>(

@@ -86,7 +86,7 @@ impl<'a> JobModel<'a> {
         });
 
         let listed_task_count: usize =
-            session.model().sources().map(|source| source.tasks().len()).sum();
+            session.model().sources().map(|source| source.tasks.len()).sum();
         let mut total = view.tally.arrived.max(listed_task_count as u64);
         let mut done = view.tally.completed;
         if let JobStructure::Stages(batch) = structure {

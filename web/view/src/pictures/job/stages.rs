@@ -87,7 +87,7 @@ fn draw_pipeline(svg: &mut SvgBuilder, model: &JobModel, job: &BatchJobView, are
             .frame
             .session()
             .model()
-            .batch()
+            .batch
             .iter()
             .any(|it| it.jobs[0].stages[stage_index].output > 0.0);
         let title = if is_last {
@@ -225,7 +225,7 @@ fn draw_stage_bars(svg: &mut SvgBuilder, model: &JobModel, batch: &BatchView, ar
 
     let titles = shown.iter().map(|(job, stage)| {
         let stage_name = model.frame.class_name(model.lang, stage.class);
-        let job = class_name(model.lang, session.model().title(), &job.name);
+        let job = class_name(model.lang, &session.model().title, &job.name);
         title(
             model,
             &if batch.jobs.len() > 1 && job != stage_name {

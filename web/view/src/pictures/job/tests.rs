@@ -114,13 +114,13 @@ fn picture_is_the_same_after_rewinding() {
 fn the_knob_changes_the_makespan() {
     // The knob is the one parameter that a viewer of the picture can adjust.
     for key in ["mapreduce", "graph-heft", "bags-balancer", "longest-first", "three-nodes-fcfs"] {
-        let config = builtin::config(key).unwrap();
+        let scenario = builtin::scenario(key).unwrap();
         let result = |choice: &crate::pictures::KnobChoice| {
-            let mut player = Player::new(choice.apply_to(&config).unwrap()).unwrap();
+            let mut player = Player::new(choice.apply_to(&scenario).unwrap()).unwrap();
             player.seek(Time::NEVER);
             caption_text(&player.frame())
         };
-        let results: Vec<_> = (PICTURE.knob)(&Model::new(&config), Lang::En)
+        let results: Vec<_> = (PICTURE.knob)(&Model::new(&scenario), Lang::En)
             .unwrap()
             .choices
             .iter()

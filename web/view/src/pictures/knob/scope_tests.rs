@@ -6,7 +6,7 @@ use serde_json::{Value, json};
 use std::collections::{BTreeMap, BTreeSet};
 use switchyard_api::builtin;
 use switchyard_api::policy::{self, Family, Policy};
-use switchyard_api::scenario::RunConfig;
+use switchyard_api::scenario::Scenario;
 use switchyard_api::scenario::model::Model;
 
 /// The values of a scenario by their paths.
@@ -15,17 +15,17 @@ type Settings = BTreeMap<String, String>;
 #[test]
 fn a_slider_changes_one_setting() {
     let mut errors = Vec::new();
-    for (key, _) in builtin::ALL_SCENARIOS {
-        let config = builtin::config(key).unwrap();
-        let Some(knob) = Knob::for_config(&config, Lang::En) else { continue };
+    for (key, _) in builtin::SCENARIOS {
+        let scenario = builtin::scenario(key).unwrap();
+        let Some(knob) = Knob::for_scenario(&scenario, Lang::En) else { continue };
         if !knob.is_numeric {
             continue;
         }
 
-        let original = settings(&config);
+        let original = settings(&scenario);
         let mut changed = BTreeSet::new();
         for choice in &knob.choices {
-            let variant = settings(&choice.apply_to(&config).unwrap());
+            let variant = settings(&choice.apply_to(&scenario).unwrap());
             let paths = original.keys().chain(variant.keys());
             changed.extend(paths.filter(|path| original.get(*path) != variant.get(*path)).cloned());
         }
@@ -38,35 +38,35 @@ fn a_slider_changes_one_setting() {
 
 #[test]
 fn the_label_of_a_slider_names_all_that_it_changes() {
-    let label = |config: RunConfig| Knob::for_config(&config, Lang::En).unwrap().label;
-    assert_eq!(label(builtin::config("feedback").unwrap()), "Base time slice");
+    let label = |scenario: Scenario| Knob::for_scenario(&scenario, Lang::En).unwrap().label;
+    assert_eq!(label(builtin::scenario("feedback").unwrap()), "Base time slice");
 
     let group = "{version: 1, nodes: [{count: 3}], \
         workload: [{tasks: [{name: A, work: 1s}, {work: 2s, after: [A]}]}]}";
-    assert_eq!(label(RunConfig::parse(group).unwrap()), "Speed of the first 3 nodes");
+    assert_eq!(label(Scenario::parse(group).unwrap()), "Speed of the first 3 nodes");
 }
 
 /// Returns the settings of `config` that affect its run.
-fn settings(config: &RunConfig) -> Settings {
-    let mut scenario = config.scenario.clone();
-    scenario.expect.clear();
-    scenario.lanes.clear();
+fn settings(scenario: &Scenario) -> Settings {
+    let mut plain = scenario.clone();
+    plain.expect.clear();
+    plain.lanes.clear();
     // A client that does not retry makes one attempt.
-    if scenario.policies.retry.as_ref().is_none_or(|policy| policy.key() == "none") {
-        scenario.policies.retry = serde_json::from_value(json!({"fixed": {"attempts": 1}})).ok();
+    if plain.policies.retry.as_ref().is_none_or(|policy| policy.key() == "none") {
+        plain.policies.retry = serde_json::from_value(json!({"fixed": {"attempts": 1}})).ok();
     }
 
     let mut settings = Settings::new();
-    flatten(&json!({"scenario": scenario, "additions": config.additions}), "", &mut settings);
+    flatten(&json!({"scenario": plain}), "", &mut settings);
 
     // A file leaves out these sections while they have only their defaults.
-    for (index, service) in scenario.services.iter().enumerate() {
+    for (index, service) in plain.services.iter().enumerate() {
         let sections = json!({"restart": service.restart, "update": service.update});
         flatten(&sections, &format!(".scenario.services.{index}"), &mut settings);
     }
 
     // A short list of time slices also sets those of the levels that it leaves out.
-    let model = Model::new(config);
+    let model = Model::new(scenario);
     let queue = model.queue().value;
     if queue.key() == "mlfq" {
         settings.retain(|path, _| !path.contains(".quantum"));

@@ -115,9 +115,9 @@ fn the_knob_changes_what_happens() {
         ("figure-8", 1, 200, "Safety violated"),
         ("snapshot", 18, 9_100, "At 9 s, n3 restarted"),
     ] {
-        let config = builtin::config(key).unwrap();
-        let changed = (PICTURE.knob)(&Model::new(&config), Lang::En).unwrap().choices[choice]
-            .apply_to(&config)
+        let scenario = builtin::scenario(key).unwrap();
+        let changed = (PICTURE.knob)(&Model::new(&scenario), Lang::En).unwrap().choices[choice]
+            .apply_to(&scenario)
             .unwrap();
         let mut player = Player::new(changed).unwrap();
         player.seek(Time(millis * 1_000));

@@ -17,7 +17,7 @@ const SIZES: [[f64; 2]; 3] = [[1238.0, 322.0], [592.0, 322.0], [288.0, 280.0]];
 const STEP: Duration = Duration::from_millis(250);
 
 fn open() -> Player {
-    let mut player = Player::new(builtin::config(OVERVIEW_KEY).unwrap()).unwrap();
+    let mut player = Player::new(builtin::scenario(OVERVIEW_KEY).unwrap()).unwrap();
     player.seek(Time(15_000_000));
     player
 }

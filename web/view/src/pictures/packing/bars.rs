@@ -87,7 +87,7 @@ fn class_rows(model: &Model) -> Vec<Row> {
         let done = class.metrics.tasks;
         let wait = if done > 0 { Some(class.metrics.wait.mean) } else { wait_so_far(model, class) };
         let source = model.session.model().source_of_class(&class.name);
-        let note = match source.and_then(|source| source.weight().zip(source.cpu())) {
+        let note = match source.and_then(|source| source.weight.zip(source.cpu)) {
             Some((weight, cpu)) => lang.translate_with(
                 Text::PackingWeightAndCpu,
                 &[&weight.to_string(), &format_trimmed(cpu, 1)],
@@ -204,7 +204,7 @@ fn tenant_rows(model: &Model) -> Vec<Row> {
 /// Returns a row for each team, in the colour of the team's first job.
 fn team_rows(model: &Model) -> Vec<Row> {
     let lang = model.lang;
-    let specs = model.session.model().batch().as_ref().map_or(&[][..], |batch| &batch.jobs);
+    let specs = model.session.model().batch.as_ref().map_or(&[][..], |batch| &batch.jobs);
     let row = |queue: &BatchQueueView| Row {
         name: "› ".repeat(queue.depth.min(3) as usize) + &model.translate_name(&queue.name),
         value: lang.translate_with(Text::PackingPercent, &[&format_percent(queue.share)]),

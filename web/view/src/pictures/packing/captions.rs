@@ -200,7 +200,7 @@ fn task_result_caption(model: &Model) -> StageCaption {
         lang.translate_with(text, &[&entries.join(lang.translate(Text::ListComma))])
     };
 
-    let has_warm_up = !model.session.model().warm_up().is_zero();
+    let has_warm_up = !model.session.model().warm_up.is_zero();
     let mut details = Vec::new();
     if task_classes().count() > 1 {
         // A class does not count the tasks of the warm-up, whereas the total does.
@@ -326,7 +326,7 @@ fn describe_shares(model: &Model) -> Option<String> {
 /// nested team that is above its guaranteed share.
 fn describe_guarantee(model: &Model) -> Option<String> {
     let queues = &model.frame.view.metrics.batch.as_ref()?.queues;
-    let specs = &model.session.model().batch().as_ref()?.jobs;
+    let specs = &model.session.model().batch.as_ref()?.jobs;
     let waits = |queue: &BatchQueueView| {
         model.gangs.iter().any(|gang| specs[gang.job()].queue.as_ref() == Some(&queue.name))
     };

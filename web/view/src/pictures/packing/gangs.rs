@@ -79,7 +79,7 @@ pub fn draw(svg: &mut SvgBuilder, model: &Model, canvas: &Canvas) {
 /// Returns up to two gangs to show, in scenario order. Gangs that hold capacity are preferred, and
 /// finished jobs are picked last.
 fn shown_gangs(model: &Model) -> Vec<Gang> {
-    let specs = model.session.model().batch().iter().flat_map(|batch| &batch.jobs);
+    let specs = model.session.model().batch.iter().flat_map(|batch| &batch.jobs);
     let gang = |(job, spec): (usize, &BatchJob)| {
         // A job stage's `gang` is the number of its tasks that must start together.
         let stage = spec.stages.iter().find(|stage| stage.gang > 1)?;

@@ -17,11 +17,11 @@ const GANG_ADMISSION_CHOICES: [(&str, GangAdmission, Text); 4] = [
 ];
 
 pub fn knob(model: &Model, lang: Lang) -> Option<Knob> {
-    Some(match (model.batch(), model.queue().value.key()) {
+    Some(match (&model.batch, model.queue().value.key()) {
         (Some(batch), _) => batch_knob(batch, lang),
         (None, "drf" | "max_min") => tenant_knob(model.queue().value, lang),
-        (None, "easy" | "conservative") if model.predict().key() == "percentile" => {
-            let current = model.predict().keyed_values().integer("percent") as f64;
+        (None, "easy" | "conservative") if model.policies.predict.key() == "percentile" => {
+            let current = model.policies.predict.keyed_values().integer("percent") as f64;
             let presets = [10.0, 50.0, 75.0, 90.0, 100.0];
             Knob::numeric(
                 lang.translate(Text::PackingKnobPercentile),
@@ -37,7 +37,7 @@ pub fn knob(model: &Model, lang: Lang) -> Option<Knob> {
             // Offer FCFS only if tasks have CPU demands. Otherwise choosing it would switch to
             // another picture.
             let has_cpu_demand = |source: SourceModel| {
-                source.cpu().or(source.tasks().first().and_then(|task| task.cpu)).is_some()
+                source.cpu.or(source.tasks.first().and_then(|task| task.cpu)).is_some()
             };
             let presets: &[&str] = if model.sources().any(has_cpu_demand) {
                 &["fcfs", "easy", "conservative"]
@@ -53,7 +53,7 @@ pub fn knob(model: &Model, lang: Lang) -> Option<Knob> {
             let presets = ["first_fit", "next_fit", "best_fit", "worst_fit"];
             Knob::categorical(
                 lang.translate(Text::PlacementRule),
-                model.place().key(),
+                model.policies.place.key(),
                 &presets,
                 |key| {
                     let name = policy_name_by_key::<Place>(lang, key);

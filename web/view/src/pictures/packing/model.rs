@@ -104,7 +104,7 @@ impl<'a> Model<'a> {
     /// Returns the length of the period that the metrics cover: the time since the warm-up.
     pub fn measured_seconds(&self) -> f64 {
         let elapsed = self.frame.view.now.since(Time::ZERO);
-        elapsed.saturating_sub(self.session.model().warm_up()).as_secs_f64()
+        elapsed.saturating_sub(self.session.model().warm_up).as_secs_f64()
     }
 
     /// Returns the spans of execution that have started by this frame.
@@ -141,7 +141,7 @@ impl<'a> Model<'a> {
 
     /// Translates a name from the scenario into the user's language.
     pub fn translate_name(&self, name: &str) -> String {
-        class_name(self.lang, self.session.model().title(), name).to_owned()
+        class_name(self.lang, &self.session.model().title, name).to_owned()
     }
 
     /// Returns a task's colour: that of its job, else of its tenant if the topic is `Tenants`, else
@@ -220,7 +220,7 @@ fn subtract(capacity: [f64; 3], taken: [f64; 3]) -> [f64; 3] {
 }
 
 fn topic(frame: &Frame, scenario: &SharedModel) -> Topic {
-    match (scenario.batch(), frame.view.queue_policy.key) {
+    match (&scenario.batch, frame.view.queue_policy.key) {
         (Some(batch), _) if !batch.queues.is_empty() => Topic::Teams,
         (Some(batch), _) if batch.gangs == GangAdmission::OneByOne => Topic::GangHoldAndWait,
         (Some(_), _) => Topic::Gangs,
@@ -243,11 +243,12 @@ fn topic(frame: &Frame, scenario: &SharedModel) -> Topic {
 /// This reads the scenario, not the current tasks, so that bins keep their shape during a run.
 fn asks_for_memory(scenario: &SharedModel) -> bool {
     let listed = scenario
-        .sources()
-        .flat_map(|source| source.tasks().iter().take(MAX_ITEMS_SHOWN))
+        .workload
+        .iter()
+        .flat_map(|source| source.tasks.iter().take(MAX_ITEMS_SHOWN))
         .map(|task| task.memory);
-    let stages = scenario.batch().iter().flat_map(|batch| &batch.jobs).flat_map(|job| &job.stages);
-    let requested = scenario.sources().map(|source| source.memory()).chain(listed).flatten();
+    let stages = scenario.batch.iter().flat_map(|batch| &batch.jobs).flat_map(|job| &job.stages);
+    let requested = scenario.sources().map(|source| source.memory).chain(listed).flatten();
     requested.chain(stages.map(|stage| stage.memory)).any(|memory| memory > 0.0)
 }
 

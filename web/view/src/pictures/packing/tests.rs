@@ -153,12 +153,12 @@ fn the_knob_changes_the_result() {
         "packing-vector",
         "nine-in-ten",
     ] {
-        let config = builtin::config(key).unwrap();
+        let scenario = builtin::scenario(key).unwrap();
         // The knob is the picture's control for rerunning the scenario with another value of one
         // parameter.
-        let knob = (PICTURE.knob)(&scenario::model::Model::new(&config), Lang::En).unwrap();
+        let knob = (PICTURE.knob)(&scenario::model::Model::new(&scenario), Lang::En).unwrap();
         let result = |choice: &crate::pictures::KnobChoice| {
-            let mut player = Player::new(choice.apply_to(&config).unwrap()).unwrap();
+            let mut player = Player::new(choice.apply_to(&scenario).unwrap()).unwrap();
             player.seek(Time::NEVER);
             (PICTURE.caption)(&player.frame(), Lang::En)
         };

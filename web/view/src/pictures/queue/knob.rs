@@ -10,17 +10,17 @@ use switchyard_api::dist::Arrivals;
 use switchyard_api::policy::Value;
 use switchyard_api::predict::Predict;
 use switchyard_api::queue::Queue;
-use switchyard_api::scenario::model::{ArrivalProcess, Model};
+use switchyard_api::scenario::model::Model;
 
 const QUANTUM_PRESETS_SECONDS: &[f64] = &[0.1, 0.25, 0.5, 1.0, 2.0, 4.0, 8.0];
 
 pub fn knob(model: &Model, lang: Lang) -> Option<Knob> {
     let queue = model.queue().value;
-    let predict = model.predict();
-    let tasks = || model.sources().flat_map(|source| source.tasks().first());
-    let has_estimates = model.sources().any(|source| source.estimate().is_some())
+    let predict = &model.policies.predict;
+    let tasks = || model.workload.iter().flat_map(|source| source.tasks.first());
+    let has_estimates = model.sources().any(|source| source.estimate.is_some())
         || tasks().any(|spec| spec.estimate.is_some());
-    let has_deadlines = model.sources().any(|source| source.deadline().is_some())
+    let has_deadlines = model.sources().any(|source| source.deadline.is_some())
         || tasks().any(|spec| spec.deadline.is_some());
     if predict.key() != "exact" || has_estimates {
         let presets = ["exact", "estimate", "exponential_average", "least_squares"];
@@ -53,7 +53,7 @@ fn parameter_knob(model: &Model, lang: Lang) -> Option<Knob> {
             (Text::QueueKnobBoost, "boost", &[0.0, 1.0, 2.0, 5.0, 10.0, 30.0])
         }
         // With `stay`, an I/O resets a task's time slice, so the task stays on its level.
-        "mlfq" if model.sources().any(|source| source.io().is_some()) => {
+        "mlfq" if model.sources().any(|source| source.io.is_some()) => {
             let current = if value("stay") == Some(&Value::Flag(true)) { "true" } else { "false" };
             let label_for = |key: &str| {
                 lang.translate(if key == "true" {
@@ -120,7 +120,7 @@ fn load_knob(model: &Model, lang: Lang) -> Option<Knob> {
     if model.sources().len() != 1 {
         return None;
     }
-    let ArrivalProcess::Basic(&Arrivals::Poisson { rate }) = model.source(0).arrivals()? else {
+    let Arrivals::Poisson { rate } = *model.workload[0].arrivals.as_ref()? else {
         return None;
     };
     let choice = |rate: f64| {

@@ -77,7 +77,7 @@ pub fn run_metric(model: &Model) -> Metric {
     let overall = &view.metrics.all;
     let format_mean = |mean: f64| format_measured(overall, seconds_label(mean));
     // The run's waits leave out rejected tasks and those of the warm-up.
-    let warm_up_end = Time::ZERO + model.frame.session().model().warm_up();
+    let warm_up_end = Time::ZERO + model.frame.session().model().warm_up;
     let measured = model.tasks.iter().filter(|detail| {
         detail.status != TaskStatus::Rejected && detail.task.arrival >= warm_up_end
     });

@@ -100,11 +100,9 @@ impl<'a> Model<'a> {
 
         let has_io = !blocked.is_empty()
             || session.model().sources().any(|source| {
-                let mut tasks = source.tasks().iter().take(FEW_TASKS_MAX).enumerate();
-                source.io().is_some()
-                    || tasks.any(|(index, task)| {
-                        task.io.is_some() || !source.io_bursts(index).is_empty()
-                    })
+                let mut tasks = source.tasks.iter().take(FEW_TASKS_MAX);
+                source.io.is_some()
+                    || tasks.any(|task| task.io.is_some() || !task.io_bursts.is_empty())
             });
 
         let recent_bars = RecentBars::collect(frame, 1, if listed.is_some() { 1_500 } else { 250 });
@@ -169,13 +167,13 @@ impl<'a> Model<'a> {
         let (source, index) = session.model().sources().find_map(|source| {
             Some((
                 source,
-                source.tasks().iter().position(|spec| spec.name.as_ref() == Some(&task.name))?,
+                source.tasks.iter().position(|spec| spec.name.as_ref() == Some(&task.name))?,
             ))
         })?;
 
         let done = task.work.saturating_sub(task.remaining);
-        let burst = source
-            .io_bursts(index)
+        let burst = source.tasks[index]
+            .io_bursts
             .iter()
             .find(|burst| burst.after == done && !burst.device.is_empty())?;
         Some((burst.device.clone(), Time(entry.key as u64) > self.frame.view.now + burst.length))

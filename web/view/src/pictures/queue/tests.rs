@@ -192,13 +192,13 @@ fn the_knob_changes_the_result() {
         "rate-monotonic",
         "true-lengths",
     ] {
-        let config = builtin::config(key).unwrap();
+        let scenario = builtin::scenario(key).unwrap();
         let result = |choice: &crate::pictures::KnobChoice| {
-            let mut player = Player::new(choice.apply_to(&config).unwrap()).unwrap();
+            let mut player = Player::new(choice.apply_to(&scenario).unwrap()).unwrap();
             player.seek(Time::NEVER);
             caption_text(&player.frame())
         };
-        let results: Vec<_> = (PICTURE.knob)(&Model::new(&config), Lang::En)
+        let results: Vec<_> = (PICTURE.knob)(&Model::new(&scenario), Lang::En)
             .unwrap()
             .choices
             .iter()
@@ -309,11 +309,13 @@ fn no_task_runs_on_a_paused_node() {
 
 #[test]
 fn the_rows_add_up_to_the_missed_deadlines() {
-    let config = builtin::config("domino-effect").unwrap();
+    let scenario = builtin::scenario("domino-effect").unwrap();
     for queue in ["edf", "rate_monotonic"] {
-        let config =
-            config.clone().into_overridden(&[("policies.queue", queue), ("until", "30m")]).unwrap();
-        let mut player = Player::new(config).unwrap();
+        let scenario = scenario
+            .clone()
+            .into_overridden(&[("policies.queue", queue), ("until", "30m")])
+            .unwrap();
+        let mut player = Player::new(scenario).unwrap();
         for millis in [24_000, 96_400, 120_000, 1_800_000] {
             player.seek(Time(millis * 1_000));
             let frame = player.frame();

@@ -348,7 +348,7 @@ fn draw_alarm_rows(svg: &mut SvgBuilder, canvas: &Canvas, area: Area) {
     let rows = area.split_top(22.0, 0.0).1;
     let count = alarms(canvas).len().min((rows.height / 54.0) as usize);
     for (index, (view, rule)) in
-        alarms(canvas).iter().zip(session.model().alarms()).take(count).enumerate()
+        alarms(canvas).iter().zip(&session.model().alarms).take(count).enumerate()
     {
         let row = rows.cell(index, [1, count.max(2)], 0.0);
         draw_alarm(svg, canvas, index, Area { height: 21.0, ..row });

@@ -128,7 +128,7 @@ fn jitter_knob(lang: Lang, policy: &RetryPolicy) -> Option<Knob> {
 /// `then`).
 fn reaction_time_knob(model: &Model, lang: Lang) -> Option<Knob> {
     let (index, step) = model
-        .alarms()
+        .alarms
         .iter()
         .enumerate()
         .find_map(|(index, alarm)| Some((index, alarm.then.first()?)))?;

@@ -63,7 +63,7 @@ pub fn draw_clients(svg: &mut SvgBuilder, canvas: &Canvas, tier: &Tier, area: Ar
     let (above, below) = area.split_top(area.height - if has_dots { 34.0 } else { 0.0 }, 0.0);
 
     // A client of a closed loop sends nothing while it waits for an answer.
-    let is_closed_loop = canvas.frame.session().model().sources().all(|it| it.think().is_some());
+    let is_closed_loop = canvas.frame.session().model().sources().all(|it| it.think.is_some());
     let note = if is_closed_loop && tier_clients.len() == tier.clients {
         let thinking = tier_clients.iter().filter(|client| client.open == 0).count();
         canvas.translate_with(Text::RequestsThinking, &[&thinking.to_string()])

@@ -195,18 +195,18 @@ fn work_on_discarded_tasks_counts_as_served() {
 #[test]
 fn each_knob_changes_the_result() {
     let scenarios =
-        builtin::ALL_SCENARIOS.iter().map(|(key, _)| (*key, builtin::config(key).unwrap()));
+        builtin::SCENARIOS.iter().map(|(key, _)| (*key, builtin::scenario(key).unwrap()));
     // `retry-storm` has no fault, so the choice of protection makes no difference there.
-    for (key, config) in scenarios.filter(|(key, config)| {
-        PictureKind::from_model(&scenario::model::Model::new(config)) == PictureKind::Requests
+    for (key, scenario) in scenarios.filter(|(key, scenario)| {
+        PictureKind::from_model(&scenario::model::Model::new(scenario)) == PictureKind::Requests
             && *key != "retry-storm"
     }) {
         let result = |choice: &crate::pictures::KnobChoice| {
-            let mut player = Player::new(choice.apply_to(&config).unwrap()).unwrap();
+            let mut player = Player::new(choice.apply_to(&scenario).unwrap()).unwrap();
             player.seek(Time::NEVER);
             (PICTURE.caption)(&player.frame(), Lang::En)
         };
-        let knob = (PICTURE.knob)(&scenario::model::Model::new(&config), Lang::En).unwrap();
+        let knob = (PICTURE.knob)(&scenario::model::Model::new(&scenario), Lang::En).unwrap();
         let baseline = result(&knob.choices[knob.chosen]);
         assert!(
             knob.choices

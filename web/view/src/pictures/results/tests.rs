@@ -7,28 +7,28 @@ use crate::player::Player;
 use switchyard_api::builtin;
 use switchyard_api::clock::Time;
 use switchyard_api::failure::Failure;
-use switchyard_api::scenario::{Input, RunConfig};
+use switchyard_api::scenario::{Input, Scenario};
 
-fn frame_at(config: &RunConfig, at: Time) -> Frame {
-    let mut player = Player::new(config.clone()).unwrap();
+fn frame_at(scenario: &Scenario, at: Time) -> Frame {
+    let mut player = Player::new(scenario.clone()).unwrap();
     player.seek(at);
     player.frame()
 }
 
 fn rewound(run: &Frame, at: Time) -> Frame {
-    frame_at(run.session().config(), at)
+    frame_at(run.session().scenario(), at)
 }
 
 /// Asserts that every setting of the scenario `key` has a result that `holds` for its run and the
 /// original run, and that `text_count` different texts occur.
 fn assert_claims(key: &str, text_count: usize, holds: impl Fn(Text, &Frame, &Frame) -> bool) {
     let results = WrittenResults::for_builtin(key).unwrap();
-    assert!(builtin::config(results.next).is_some(), "{}", results.next);
-    let config = builtin::config(key).unwrap();
-    let original = frame_at(&config, Time::NEVER);
-    let variants = match Knob::for_config(&config, Lang::En) {
-        Some(knob) => knob.choices.iter().map(|it| it.apply_to(&config).unwrap()).collect(),
-        None => vec![config],
+    assert!(builtin::scenario(results.next).is_some(), "{}", results.next);
+    let scenario = builtin::scenario(key).unwrap();
+    let original = frame_at(&scenario, Time::NEVER);
+    let variants = match Knob::for_scenario(&scenario, Lang::En) {
+        Some(knob) => knob.choices.iter().map(|it| it.apply_to(&scenario).unwrap()).collect(),
+        None => vec![scenario],
     };
     let mut texts = Vec::new();
     for (index, variant) in variants.iter().enumerate() {
@@ -82,7 +82,7 @@ fn only_a_lying_disk_leaves_the_leader_incomplete() {
         let is_honest = run
             .session()
             .model()
-            .script()
+            .script
             .iter()
             .any(|step| matches!(step.input, Input::LyingDisk { writes: 0, .. }));
         match text {

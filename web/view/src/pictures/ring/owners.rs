@@ -137,7 +137,7 @@ impl Owners {
     pub fn item_of(&self, frame: &Frame, task: TaskId) -> Option<&RingItem> {
         let key = frame.world().task_detail(task)?.key?;
         // A scenario's `data` section describes its sharded data set.
-        let number = match frame.session().model().data() {
+        let number = match &frame.session().model().data {
             Some(data) => switchyard_api::partition::shard_of(&key, data.shards),
             None => key.strip_prefix("key-")?.parse().ok()?,
         };

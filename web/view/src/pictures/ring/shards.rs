@@ -16,8 +16,8 @@ const HASHES_MAX: usize = 12_000;
 /// Returns the owners of a sample of the shards before and after the last change of nodes, for the
 /// picture of the hash ring.
 pub fn owners(frame: &Frame) -> Option<Owners> {
-    let shard_config = frame.session().model().data().clone()?;
-    let seed = frame.session().model().seed();
+    let shard_config = frame.session().model().data.clone()?;
+    let seed = frame.session().model().seed;
     let world = frame.world();
     let sharding = world.sharding()?;
     let replicas = usize::from(shard_config.replicas);

@@ -125,11 +125,12 @@ fn shard_transfers_match_the_trace() {
 #[test]
 fn every_kind_of_knob_changes_the_result() {
     for key in ["few-keys", "hot-key", "shard-join", "shard-crash"] {
-        let config = builtin::config(key).unwrap().into_overridden(&[("until", "45s")]).unwrap();
+        let scenario =
+            builtin::scenario(key).unwrap().into_overridden(&[("until", "45s")]).unwrap();
         // The knob is the one scenario setting that the user can adjust from the picture.
-        let knob = (PICTURE.knob)(&Model::new(&config), Lang::En).unwrap();
+        let knob = (PICTURE.knob)(&Model::new(&scenario), Lang::En).unwrap();
         let [baseline, first] = [knob.chosen, 0].map(|index| {
-            let mut player = Player::new(knob.choices[index].apply_to(&config).unwrap()).unwrap();
+            let mut player = Player::new(knob.choices[index].apply_to(&scenario).unwrap()).unwrap();
             player.seek(Time::NEVER);
             (PICTURE.caption)(&player.frame(), Lang::En).text
         });

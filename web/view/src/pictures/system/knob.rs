@@ -30,7 +30,7 @@ pub fn knob(model: &Model, lang: Lang) -> Option<Knob> {
 fn replicas_knob(model: &Model, lang: Lang) -> Option<Knob> {
     let depths = &model.call_graph().depths;
     let (source, _) = model.sources().zip(depths).max_by_key(|(_, depth)| *depth)?;
-    group_knob(model, source, &lang.translate_with(Text::SystemKnobReplicas, &[source.class()]))
+    group_knob(model, source, &lang.translate_with(Text::SystemKnobReplicas, &[&source.class]))
 }
 
 /// Returns a knob for the number of nodes that serve the first asynchronous call.
@@ -43,13 +43,13 @@ fn consumers_knob(model: &Model, lang: Lang) -> Option<Knob> {
 
 /// Returns a knob for the size of the node group of `source`. It keeps the targets of faults.
 fn group_knob(model: &Model, source: SourceModel, label: &str) -> Option<Knob> {
-    let nodes = model.nodes();
+    let nodes = &model.nodes;
     let name = source.tier().nodes.first()?;
     let group = nodes.iter().position(|group| group.name.as_ref() == Some(name))?;
     let count = nodes[group].count;
     let replica_number =
         |fault: &Fault| fault.node.strip_prefix(name.as_str())?.parse::<u16>().ok();
-    let fewest = Fault::from_script(model.script())
+    let fewest = Fault::from_script(&model.script)
         .iter()
         .map(|(fault, _)| fault)
         .filter_map(replica_number)
@@ -60,7 +60,7 @@ fn group_knob(model: &Model, source: SourceModel, label: &str) -> Option<Knob> {
 }
 
 fn control_nodes_knob(model: &Model, lang: Lang) -> Option<Knob> {
-    let control = model.control().as_ref()?;
+    let control = model.control.as_ref()?;
     let (_, count) = control.params().find(|(param, _)| param.key == "nodes")?;
     let path = format!("control.{}.nodes", control.key());
     numeric(lang.translate(Text::RequestsKnobControlNodes), &path, count, &[3.0, 5.0, 7.0])

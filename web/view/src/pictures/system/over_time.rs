@@ -133,7 +133,7 @@ impl TimeChart {
     /// Returns the scale of the time axis, whose area holds all panels.
     fn scale(&self, area: Area) -> Scale {
         let history = self.system.history();
-        let end = self.system.run.config.scenario.until.unwrap_or(history.end());
+        let end = self.system.run.scenario.until.unwrap_or(history.end());
         let summary_width = self.summarised_goal(area).map_or(0.0, |_| SUMMARY_WIDTH);
         let plot = Area::new(
             area.x + AXIS_WIDTH,

@@ -7,7 +7,7 @@ use crate::player::Player;
 use crate::text::Lang;
 use switchyard_api::builtin;
 use switchyard_api::clock::Time;
-use switchyard_api::scenario::RunConfig;
+use switchyard_api::scenario::Scenario;
 use switchyard_api::scenario::model::Model;
 use switchyard_api::subject::PictureKind;
 use switchyard_diagram::svg::Area;
@@ -125,25 +125,25 @@ fn the_summary_has_the_p99_of_the_goal() {
 
 #[test]
 fn each_knob_changes_the_summary() {
-    for (key, _) in builtin::ALL_SCENARIOS.iter() {
-        let config = builtin::config(key).unwrap();
-        if PictureKind::from_model(&Model::new(&config)) != PictureKind::System {
+    for (key, _) in builtin::SCENARIOS.iter() {
+        let scenario = builtin::scenario(key).unwrap();
+        if PictureKind::from_model(&Model::new(&scenario)) != PictureKind::System {
             continue;
         }
         let summary =
-            |config| run_summary(&system_at(Player::new(config).unwrap(), 0).run, Lang::En);
-        let knob = (PICTURE.knob)(&Model::new(&config), Lang::En).unwrap();
-        let original = summary(config.clone());
-        let mut variants = knob.choices.iter().map(|choice| choice.apply_to(&config).unwrap());
+            |scenario| run_summary(&system_at(Player::new(scenario).unwrap(), 0).run, Lang::En);
+        let knob = (PICTURE.knob)(&Model::new(&scenario), Lang::En).unwrap();
+        let original = summary(scenario.clone());
+        let mut variants = knob.choices.iter().map(|choice| choice.apply_to(&scenario).unwrap());
         assert!(variants.any(|variant| summary(variant) != original), "{key}");
     }
 }
 
 #[test]
 fn knob_of_a_design_sets_replicas_and_keeps_the_goal() {
-    let config = RunConfig::parse(ONE_TIER).unwrap();
-    let knob = (PICTURE.knob)(&Model::new(&config), Lang::En).unwrap();
-    let changed = knob.choices[1].apply_to(&config).unwrap().scenario;
+    let scenario = Scenario::parse(ONE_TIER).unwrap();
+    let knob = (PICTURE.knob)(&Model::new(&scenario), Lang::En).unwrap();
+    let changed = knob.choices[1].apply_to(&scenario).unwrap();
     assert_eq!(changed.nodes[0].count, 2);
-    assert_eq!(changed.expect, config.scenario.expect);
+    assert_eq!(changed.expect, scenario.expect);
 }

@@ -8,7 +8,7 @@ use serde::{Deserialize, Serialize};
 use switchyard_api::clock::{Duration, Time};
 use switchyard_api::exercise::LocalisedText;
 use switchyard_api::predicate::{EventCategory, Predicate};
-use switchyard_api::scenario::{RunConfig, Step, from_text};
+use switchyard_api::scenario::{Scenario, Step, from_text};
 
 /// The fields of a [`Recording`].
 #[derive(Serialize, Deserialize)]
@@ -51,7 +51,7 @@ impl Recording {
 
         let stored = StoredRecording {
             title: self.story.title.clone(),
-            scenario: self.story.config.to_yaml(),
+            scenario: self.story.scenario.to_yaml(),
             exact: self.story.is_exact,
             plain: self.story.is_plain,
             steps: self.story.steps.iter().zip(&self.times).map(StoredStep::new).collect(),
@@ -73,10 +73,10 @@ impl Recording {
             triggers.push((EventCategory::ALL.into_iter().find(is_named), after));
         }
 
-        let config = RunConfig::parse(&stored.scenario).ok()?;
+        let scenario = Scenario::parse(&stored.scenario).ok()?;
         let source = Story {
             title: stored.title,
-            config,
+            scenario,
             is_exact: stored.exact,
             is_plain: stored.plain,
             steps,
@@ -126,7 +126,7 @@ mod tests {
 
     #[test]
     fn a_recording_without_a_title_and_a_sentence_is_read_back_whole() {
-        let mut player = Player::new(builtin::config("raft-sandbox").unwrap()).unwrap();
+        let mut player = Player::new(builtin::scenario("raft-sandbox").unwrap()).unwrap();
         let mut recording = Recording::new(&player.session().borrow(), "");
         for (seconds, node) in [(4, "n1"), (9, "n2")] {
             player.apply_input(Input::Crash(node.to_owned())).unwrap();

@@ -8,7 +8,7 @@ use switchyard_api::consensus::raft::Why;
 use switchyard_api::exercise::MESSAGE_DELAY;
 use switchyard_api::ids::TaskId;
 use switchyard_api::rng::Rng;
-use switchyard_api::scenario::{All, Intervention};
+use switchyard_api::scenario::{All, Input};
 use switchyard_api::trace::{EventKind, Site};
 use switchyard_api::view::{ControlView, EntryKind, Health};
 
@@ -35,10 +35,10 @@ fn random_input(rng: &mut Rng, player: &Player) -> Option<Input> {
         11 => Input::Crash(worker),
         12 => Input::Pause(worker),
         13 => Input::Isolate(worker),
-        14 => Intervention::MendLink(&first, &second).into(),
+        14 => Input::MendLink(first.to_string(), second.to_string()),
         15 => {
             let message = view.messages.last()?.id.0;
-            Intervention::DelayMessage { message, by: MESSAGE_DELAY }.into()
+            Input::DelayMessage { message, by: MESSAGE_DELAY }
         }
         16 => {
             let names = view.control.iter().map(|node| node.name.clone());

@@ -60,7 +60,7 @@ fn a_majority_is_left_only_where_the_leader_reaches_it() {
 }
 
 fn player(key: &str) -> Player {
-    Player::new(builtin::config(key).unwrap().scenario).unwrap()
+    Player::new(builtin::scenario(key).unwrap()).unwrap()
 }
 
 #[test]
@@ -182,8 +182,8 @@ fn sample_times(scenario: &Scenario) -> Vec<Time> {
 fn cluster_captions_match_the_state_and_final_captions_are_unique() {
     let mut failures = Vec::new();
     let mut endings = Vec::new();
-    for (key, _) in builtin::ALL_TITLES {
-        let scenario = builtin::config(key).unwrap().scenario;
+    for (key, _) in builtin::TITLES {
+        let scenario = builtin::scenario(key).unwrap();
         if PictureKind::from_scenario(&scenario) != PictureKind::Cluster {
             continue;
         }

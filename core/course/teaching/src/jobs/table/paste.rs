@@ -4,7 +4,7 @@ use super::columns::{self, meaning_name};
 use super::{Column, Row, format_micros, job_row, parse_jobs_with_io, parse_micros};
 use crate::jobs::Job;
 use switchyard_import::table::{
-    ColumnMap, MappedTable, TableError, attach_units, read_exercise, split_unit, unit_symbol,
+    ColumnMap, TableError, attach_units, read_exercise, split_unit, unit_symbol,
 };
 use switchyard_questions::grid::{Grid, GridRow, Meaning};
 use switchyard_text::{localise, selected_language};
@@ -74,16 +74,16 @@ impl PastedTable {
     /// # Errors
     /// Returns an error if a column is missing or a cell cannot be read.
     pub fn with_header(text: &str, map: &ColumnMap) -> Result<Self, TableError> {
-        let MappedTable { mut table, additions, exercise_unit, .. } = read_exercise(text, map)?;
+        let mut table = read_exercise(text, map)?;
+        let exercise_unit = table.exercise_unit;
         let has_doubts = !table.notes.is_empty();
         if let Some(unit) = exercise_unit {
             table.notes.insert(0, unit_note(unit));
         }
 
         let mut rows = Vec::new();
-        for (index, task) in table.tasks.iter().enumerate() {
-            // The table's tasks are all in workload source 0.
-            rows.push(job_row(&Job::from_task(task), additions.io_bursts(0, index)));
+        for task in &table.tasks {
+            rows.push(job_row(&Job::from_task(task), &task.io_bursts));
         }
         Ok(Self { rows, notes: table.notes, has_doubts, unit: exercise_unit.map(unit_symbol) })
     }

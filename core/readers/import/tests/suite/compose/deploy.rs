@@ -139,11 +139,12 @@ fn containers_spread_over_the_label_that_they_prefer() {
 fn a_replacement_waits_until_the_old_container_has_stopped() {
     let text =
         "services: {web: {image: x, deploy: {replicas: 2, update_config: {order: stop-first}}}}";
-    let imported = switchyard_import::open_config(None, "compose.yaml", text.as_bytes(), &|_| None);
+    let imported =
+        switchyard_import::open_with_loader(None, "compose.yaml", text.as_bytes(), &|_| None);
     let overrides =
         [("services.0.stop", "30s"), ("script", "[{at: 10s, update: {service: web, image: y}}]")];
-    let config = imported.unwrap().config.into_overridden(&overrides).unwrap();
-    let mut world = World::from_config(&config).unwrap();
+    let scenario = imported.unwrap().scenario.into_overridden(&overrides).unwrap();
+    let mut world = World::new(&scenario).unwrap();
 
     for (seconds, updated) in [(39, 0), (45, 1), (69, 1), (80, 2)] {
         world.run(Time(seconds * 1_000_000), &mut ());

@@ -2,7 +2,7 @@
 
 use super::captures;
 use crate::Run;
-use switchyard_scenario::RunConfig;
+use switchyard_scenario::Scenario;
 
 /// The sentences that report no result.
 const REMARKS: [&str; 2] = ["This follows from {}", "The other change is not to blame."];
@@ -12,14 +12,14 @@ pub fn support(yaml: &str, sentence: &str) -> bool {
     if REMARKS.iter().any(|pattern| captures(pattern, sentence).is_some()) {
         return true;
     }
-    let config = RunConfig::parse(yaml).unwrap();
+    let scenario = Scenario::parse(yaml).unwrap();
     if sentence == "The goal is missed even without the change during the run." {
-        return !rerun(yaml, &without_changes(&config)).meets_goals;
+        return !rerun(yaml, &without_changes(&scenario)).meets_goals;
     }
 
     let sentence = sentence.replace(", which has none", "");
     let Some((condition, result)) = sentence.split_once(", ") else { return false };
-    let Some(overrides) = overrides(&config, condition) else { return false };
+    let Some(overrides) = overrides(&scenario, condition) else { return false };
     let says_met =
         result.starts_with("the goal is met") || result.starts_with("the harm only moves");
     rerun(yaml, &overrides).meets_goals == says_met
@@ -30,8 +30,8 @@ fn rerun(yaml: &str, overrides: &[(String, String)]) -> Run {
 }
 
 /// Returns the settings that `condition` stands for, or `None` if it is unknown.
-fn overrides(config: &RunConfig, condition: &str) -> Option<Vec<(String, String)>> {
-    let workload = &config.scenario.workload;
+fn overrides(scenario: &Scenario, condition: &str) -> Option<Vec<(String, String)>> {
+    let workload = &scenario.workload;
     let index = workload.iter().position(|it| condition.ends_with(&format!(" {}", it.class)));
     let set = |key: &str, value: &str| {
         Some(vec![(format!("workload.{}.{key}", index?), value.to_owned())])
@@ -46,7 +46,7 @@ fn overrides(config: &RunConfig, condition: &str) -> Option<Vec<(String, String)
     }
     if let Some(parts) = captures("With {} as many {} {}", condition) {
         let factor = parts[0].strip_suffix(" times").map_or(2, |count| count.parse().unwrap());
-        return Some(scaled(config, index?, parts[1], factor));
+        return Some(scaled(scenario, index?, parts[1], factor));
     }
     match condition.rsplit_once(' ')?.0 {
         "Without the retries to" => set("retry", "none"),
@@ -60,24 +60,24 @@ fn overrides(config: &RunConfig, condition: &str) -> Option<Vec<(String, String)
         "With a failure detector that takes 300" => {
             Some(vec![("policies.detect".into(), "{heartbeat: 100ms, timeout: 300ms}".into())])
         }
-        _ => condition.ends_with(" at 10 s").then(|| without_changes(config)),
+        _ => condition.ends_with(" at 10 s").then(|| without_changes(scenario)),
     }
 }
 
 /// Returns the settings that multiply a `resource` of the tier at `index`, which has one class.
-fn scaled(config: &RunConfig, index: usize, resource: &str, factor: u32) -> Vec<(String, String)> {
+fn scaled(scenario: &Scenario, index: usize, resource: &str, factor: u32) -> Vec<(String, String)> {
     let mut overrides = Vec::new();
     if resource == "cores" {
-        let cores = config.scenario.nodes[index].cpu * f64::from(factor);
+        let cores = scenario.nodes[index].cpu * f64::from(factor);
         overrides.push((format!("nodes.{index}.cpu"), cores.to_string()));
     } else if resource == "threads" {
-        let threads = config.additions.source(index).threads.unwrap() * factor;
+        let threads = scenario.workload[index].threads.unwrap() * factor;
         overrides.push((format!("workload.{index}.threads"), threads.to_string()));
     } else {
-        for (caller, (_, added)) in config.sources().enumerate() {
-            for (position, call) in added.calls.iter().enumerate() {
+        for (caller, source) in scenario.workload.iter().enumerate() {
+            for (position, call) in source.listed_calls().iter().enumerate() {
                 if let Some(count) = call.connections
-                    && call.class == config.scenario.workload[index].class
+                    && call.class == scenario.workload[index].class
                 {
                     let path = format!("workload.{caller}.calls.{position}.connections");
                     overrides.push((path, (count * factor).to_string()));
@@ -88,8 +88,8 @@ fn scaled(config: &RunConfig, index: usize, resource: &str, factor: u32) -> Vec<
     overrides
 }
 
-fn without_changes(config: &RunConfig) -> Vec<(String, String)> {
-    let rows = &config.additions.source(0).arrivals.as_ref().unwrap().rows;
+fn without_changes(scenario: &Scenario) -> Vec<(String, String)> {
+    let rows = &scenario.workload[0].rate_table().unwrap().rows;
     let mut overrides = vec![("script".to_owned(), "[]".to_owned())];
     for index in 1..rows.len() {
         overrides

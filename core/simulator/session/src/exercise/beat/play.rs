@@ -277,7 +277,7 @@ fn run_deal(level: &Level, moves: &[Move]) -> (Schedule, Option<Decision>) {
     for (spec, dealt) in level.specs().iter().zip(moves) {
         workload.push(Source {
             tasks: vec![spec.clone()],
-            nodes: vec![level.worker_name(dealt.choice)],
+            nodes: Some(vec![level.worker_name(dealt.choice)]),
             ..level.scenario.workload[0].clone()
         });
     }

@@ -3,7 +3,7 @@
 use crate::start::create_world;
 use switchyard_base::clock::{MICROS_PER_SECOND, Time};
 use switchyard_base::ids::TaskId;
-use switchyard_scenario::{RunConfig, Scenario};
+use switchyard_scenario::Scenario;
 use switchyard_trace::trace::{DecisionCandidate, Event, EventKind, Sink};
 
 /// A period in which a task runs without a break.
@@ -29,7 +29,7 @@ pub struct Schedule {
 impl Schedule {
     /// Runs `scenario`. Tasks whose names begin with the same letter count as parts of one task.
     pub(super) fn of_run(scenario: Scenario) -> Self {
-        let mut world = create_world(&RunConfig::from(scenario)).expect("a level's runs are valid");
+        let mut world = create_world(&Scenario::from(scenario)).expect("a level's runs are valid");
         let mut recorder = Recorder::default();
         world.run(Time::NEVER, &mut recorder);
 

@@ -37,7 +37,7 @@ pub(super) fn sentences(model: &Model, view: &View, progress: &Progress) -> Vec<
 }
 
 fn add_control_plane(facts: &mut Vec<String>, model: &Model, view: &View, progress: &Progress) {
-    let (Some(control), Some(_)) = (model.control(), view.protocol) else { return };
+    let (Some(control), Some(_)) = (&model.control, view.protocol) else { return };
     let protocol = control.entry().name;
     let leaders = count_with_noun(view.control_tally.offices, "leader");
     let unavailable_us = progress.unavailable_us.max(view.control_tally.leaderless_us);

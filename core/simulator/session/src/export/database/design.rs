@@ -5,7 +5,7 @@
 use crate::race::Setting;
 use serde::{Deserialize, Serialize};
 use std::collections::BTreeSet;
-use switchyard_scenario::RunConfig;
+use switchyard_scenario::Scenario;
 
 /// The maximum number of settings in a sweep. The scenario of each is held in memory.
 pub const SETTINGS_MAX: usize = 1_000;
@@ -80,9 +80,9 @@ impl SweepDesign {
 
     /// Returns whether utilisation is one of the metrics and includes the CPU that the containers
     /// of `scenario` reserve.
-    pub fn has_reserved_utilisation(&self, scenario: &str) -> bool {
+    pub fn has_reserved_utilisation(&self, yaml: &str) -> bool {
         self.figures.iter().any(|key| key == "utilisation")
-            && RunConfig::parse(scenario).is_ok_and(|config| config.scenario.reserves_cpu())
+            && Scenario::parse(yaml).is_ok_and(|scenario| scenario.reserves_cpu())
     }
 
     /// Returns a hash of everything that determines a trial's result. The number of seeds and the

@@ -9,8 +9,8 @@ use std::collections::BTreeSet;
 use switchyard_base::clock::Time;
 use switchyard_base::ids::{ClassId, NodeId, ReplicaId, Seq};
 use switchyard_consensus::{DecisionKind, Role};
+use switchyard_scenario::Scenario;
 use switchyard_scenario::model::Model;
-use switchyard_scenario::{AddedScenarioKeys, Scenario, to_yaml};
 use switchyard_trace::trace::{
     DecisionCandidate, Event, EventKind, Fingerprint, ResilienceEvent, Sink, Site,
 };
@@ -74,13 +74,8 @@ pub struct Recorder {
 impl RunInputs<'_> {
     /// Returns a batch with the run's row in `runs` and its scenario document.
     pub fn batch(&self, progress: &RunStatus) -> Batch {
-        self.batch_with(&AddedScenarioKeys::default(), progress)
-    }
-
-    /// Returns a batch like [`Self::batch`], including the scenario keys added after 0.1.0.
-    pub fn batch_with(&self, additions: &AddedScenarioKeys, progress: &RunStatus) -> Batch {
         let Self { source, overrides, scenario, all_events } = *self;
-        let policies = Model::from_parts(scenario, additions).policy_record();
+        let policies = Model::new(scenario).policy_record();
         let [overrides, policies] =
             [serde_json::to_string(overrides), serde_json::to_string(&policies)]
                 .map(|json| json.expect("overrides and policies serialise to JSON"));
@@ -92,7 +87,7 @@ impl RunInputs<'_> {
             &row![&scenario.title, source, &overrides, &policies, &seed, version, all_events],
         );
         batch.add(Table::Runs, &progress.cells());
-        batch.add(Table::Documents, &row!["scenario", &to_yaml(&additions.merged_with(scenario))]);
+        batch.add(Table::Documents, &row!["scenario", &scenario.to_yaml()]);
         batch
     }
 }

@@ -42,8 +42,8 @@ pub(super) fn write_requests(
     }
     write_client_failures(out, clients)?;
     // Failures during the warm-up would otherwise seem to contradict a good latency.
-    if clients.failed > 0 && !model.warm_up().is_zero() {
-        let warm_up = model.warm_up();
+    if clients.failed > 0 && !model.warm_up.is_zero() {
+        let warm_up = model.warm_up;
         writeln!(out, "The counts include the warm-up of {warm_up}, but the latency does not.")?;
     }
     for layer in &consumers[worse_count..] {

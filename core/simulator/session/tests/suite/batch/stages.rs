@@ -117,8 +117,9 @@ fn speculation_helps_with_faulty_nodes_but_not_with_skewed_data() {
 #[test]
 fn lanes_of_a_race_may_differ_in_rules_but_not_in_jobs() {
     let scenario = built_in("mapreduce", &[]);
-    let race =
-        |other| Race::new(&scenario, &["as-is", other].map(|lane| parse_setting(lane).unwrap()), 1);
+    let race = |other| {
+        Race::from_config(&scenario, &["as-is", other].map(|lane| parse_setting(lane).unwrap()), 1)
+    };
     let mut copies = race("batch.speculate=false").unwrap();
     while !copies.advance(10_000).unwrap() {}
     assert_eq!(race("batch.jobs.0.stages.0.tasks=3").err().unwrap().problem.path, "batch.jobs");

@@ -221,9 +221,12 @@ fn race_reports_the_pareto_frontier_of_cost_and_p99() {
         "autoscale.services.0.target=55",
         "autoscale.nodes.unneeded=10m",
     ];
-    let mut race =
-        Race::new(&scenario, &settings.map(|setting| race::parse_setting(setting).unwrap()), 1)
-            .unwrap();
+    let mut race = Race::from_config(
+        &scenario,
+        &settings.map(|setting| race::parse_setting(setting).unwrap()),
+        1,
+    )
+    .unwrap();
     while !race.advance(10_000).unwrap() {}
     let json = switchyard_session::export::race::json(&scenario, &race.table());
     assert_eq!(json["frontier"], serde_json::json!(["as-is", "target=85", "target=55"]));

@@ -112,7 +112,7 @@ fn spread() -> BoxedStrategy<Spread> {
 }
 
 fn portion() -> impl Strategy<Value = Portion> {
-    prop_oneof![any::<u16>().prop_map(Portion::Count), (0..=100_u8).prop_map(Portion::Percent)]
+    prop_oneof![any::<u16>().prop_map(Portion::Count), (0..=100_u32).prop_map(Portion::Percent)]
 }
 
 fn image() -> impl Strategy<Value = Image> {

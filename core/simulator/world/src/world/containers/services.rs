@@ -72,7 +72,7 @@ impl ServiceSetup {
             return Ok(Vec::new());
         }
 
-        let scenario = model.written_scenario();
+        let scenario = model;
         let waves = scenario.start_waves().map_err(|(_, message)| message)?;
         let index_of =
             |name: &String| scenario.services.iter().position(|service| service.name == *name);
@@ -104,7 +104,7 @@ impl ServiceSetup {
                 nodes,
                 reads_shards: readers.iter().any(|tier| tier.service == Some(id)),
                 by_version: pod::compares_own_labels(spec),
-                replaces_after_stop: model.replace_after_stop(),
+                replaces_after_stop: model.replace_after_stop,
                 spec: spec.clone(),
                 wave,
                 demand,
@@ -216,8 +216,8 @@ pub(in crate::world) struct Services {
 impl Services {
     pub fn new(model: &Model<'_>) -> Result<Self, String> {
         let mut services =
-            Self { bandwidth: model.network().bandwidth, seed: model.seed(), ..Self::default() };
-        for spec in model.services() {
+            Self { bandwidth: model.network.bandwidth, seed: model.seed, ..Self::default() };
+        for spec in &model.services {
             let version = services.build_version(&spec.image, spec.fails.as_ref())?;
             services.versions.push(vec![version]);
             services.metrics.push(ServiceMetrics::default());

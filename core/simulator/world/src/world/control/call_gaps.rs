@@ -50,7 +50,7 @@ impl ReorderWindow {
 mod tests {
     use crate::world::World;
     use switchyard_base::clock::Time;
-    use switchyard_scenario::RunConfig;
+    use switchyard_scenario::Scenario;
 
     const RAFT: &str = "control: {raft: {snapshot_entries: 500}}
 script: [{at: 2s, crash: n2}, {at: 3s, restart: n2}, {at: 9s, crash: n3}, {at: 10s, restart: n3}]";
@@ -69,7 +69,7 @@ workload:
 - {{class: late, region: far, tasks: [{{arrival: 4s, work: 1ms}}]}}
 {control}"
         );
-        let mut world = World::from_config(&RunConfig::parse(&text).unwrap()).unwrap();
+        let mut world = World::new(&Scenario::parse(&text).unwrap()).unwrap();
         world.run(Time::NEVER, &mut ());
         world
     }

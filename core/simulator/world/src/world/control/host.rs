@@ -129,8 +129,8 @@ impl World {
             return;
         };
 
-        let seed = model.seed();
-        let regions = &model.network().control;
+        let seed = model.seed;
+        let regions = &model.network.control;
         let voters = ReplicaSet::first_n(nodes as usize);
 
         let task_class_count = self.setup.classes.len();
@@ -148,11 +148,11 @@ impl World {
                 mistake: control.injected_bug(),
             },
             probe: model
-                .compare()
+                .compare
                 .as_ref()
                 .map(|compare| Box::new(Probe::new(compare, self.setup.warm_up_end))),
             sync_time,
-            disks: *model.disks(),
+            disks: *&model.disks,
             disk_counts: DiskMetrics::default(),
             seed,
             is_first_leader_nominated: false,
@@ -183,7 +183,7 @@ impl World {
         self.control_plane.replicated = Some(Box::new(plane));
 
         // Compared protocols get the same random draws for their messages.
-        if model.compare().is_some() {
+        if model.compare.is_some() {
             self.network.use_common_seed(seed);
         }
         self.control_plane.schedule_probe(&mut self.timeline);
@@ -196,7 +196,7 @@ impl World {
                 .map_or(self.setup.control_region, |name| self.setup.region(Some(name)));
             self.control_plane.add_node(region, &self.setup);
         }
-        self.control_plane.write_logs(model.logs());
+        self.control_plane.write_logs(&model.logs);
 
         for control in voters.iter() {
             // A first start only sets timers, and may record on disk that it happened. No notes

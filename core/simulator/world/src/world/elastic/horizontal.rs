@@ -402,13 +402,8 @@ impl Scaler {
         self.view.peak = self.view.peak.max(to);
     }
 
-    /// Creates the autoscaler of `spec`. `up_percents` has, for each scale-up policy, its
-    /// percentage if that is above 255 and so does not fit in `spec`.
-    pub(super) fn new(
-        spec: &HorizontalScaling,
-        up_percents: impl Iterator<Item = Option<u32>>,
-        setup: &Setup,
-    ) -> Option<Scaler> {
+    /// Creates the autoscaler of `spec`.
+    pub(super) fn new(spec: &HorizontalScaling, setup: &Setup) -> Option<Scaler> {
         let endpoints = Endpoints::from_names(&spec.service, &spec.class, setup)?;
         let service = &setup.services[endpoints.service.index()];
         let tier = setup.tiers.iter().find(|tier| tier.service == Some(endpoints.service));
@@ -421,10 +416,7 @@ impl Scaler {
         let request = service.demand.cpu;
         let cpu_limit = service.spec.limits.cpu.map_or(request, to_thousandths);
 
-        let mut up = behavior(&spec.up, Behavior::default_scale_up());
-        for (policy, percent) in up.policies.iter_mut().zip(up_percents) {
-            policy.value = percent.unwrap_or(policy.value);
-        }
+        let up = behavior(&spec.up, Behavior::default_scale_up());
         let behaviors = [up, behavior(&spec.down, Behavior::default_scale_down())];
 
         let iterations_in = |length: Duration| length.0.div_ceil(spec.every.0) as usize;
@@ -516,7 +508,7 @@ fn behavior(configured: &ScalingBehaviour, defaults: Behavior) -> Behavior {
             Policy { kind: PolicyKind::Pods, value: pods.into(), period: policy.per }
         }
         Portion::Percent(percent) => {
-            Policy { kind: PolicyKind::Percent, value: percent.into(), period: policy.per }
+            Policy { kind: PolicyKind::Percent, value: percent, period: policy.per }
         }
     };
     Behavior {

@@ -218,7 +218,7 @@ impl ShardStore {
         ShardStore {
             layout: new_layout(&spec, setup.seed, Vec::new()),
             previous_layout: None,
-            transfer_load: model.network().bandwidth.map_or(0.0, |bandwidth| spec.rate / bandwidth),
+            transfer_load: model.network.bandwidth.map_or(0.0, |bandwidth| spec.rate / bandwidth),
             shards_by_node: Vec::new(),
             transfers: Vec::new(),
             copy_counts: vec![0; spec.shards as usize],

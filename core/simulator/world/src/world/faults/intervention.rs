@@ -12,7 +12,7 @@ use crate::world::statistics::Statistics;
 use crate::world::timeline::Timeline;
 use crate::world::{Timer, World};
 use switchyard_base::ids::Seq;
-use switchyard_scenario::{Action, Input, Step, check_load_change};
+use switchyard_scenario::{Input, Step};
 use switchyard_text::localise;
 use switchyard_trace::trace::{AnySink, EventKind, Site};
 
@@ -25,7 +25,7 @@ impl World {
             let is_pending = self.timeline.now < step.at && step.at <= self.setup.until;
             let is_fault = match step.input {
                 Input::SlowDisk { sync, .. } => Some(sync) > normal_sync,
-                _ => step.input.is_fault() && self.setup.actions.is_fault_or_repair(&step.input),
+                _ => step.input.is_fault(),
             };
             if is_pending && is_fault && !self.inputs.is_cancelled(index) {
                 faults.push(step);
@@ -36,24 +36,24 @@ impl World {
     }
 
     pub(super) fn check_action(&self, input: &Input) -> Result<(), String> {
-        match self.setup.actions.read(input) {
-            Action::Plain(input) => self.check_plain_input(input),
-            Action::CancelRequests(_) | Action::Stall(_) => {
+        match input {
+            Input::Cancel(_) | Input::Stall(_) => {
                 self.parts.require_resilience()?;
                 (self.parts.expect_resilience().check_resilience_input)(self, input)
             }
-            Action::DelayMessage { message, .. } => {
+            &Input::DelayMessage { message, .. } => {
                 self.sites().check_in_flight(message, &self.network)
             }
-            Action::MendLink(first, second) => {
+            Input::MendLink(first, second) => {
                 self.sites().find_cut_link(first, second, &self.network).map(drop)
             }
-            Action::FlushCache(name) => self.sites().flush_targets(name).map(drop),
-            Action::SetLoad { percent, class } => {
-                let has_source = generators(class, &self.setup).next().is_some();
-                check_load_change(percent, class, has_source).map_err(|problem| problem.message)
+            Input::Flush(name) => self.sites().flush_targets(name).map(drop),
+            Input::SetLoad(change) => {
+                let has_source = generators(change.class.as_deref(), &self.setup).next().is_some();
+                change.check(has_source).map_err(|problem| problem.message)
             }
-            Action::CancelFaults => Ok(()),
+            Input::CancelFaults => Ok(()),
+            _ => self.check_plain_input(input),
         }
     }
 
@@ -63,13 +63,12 @@ impl World {
         cause: Option<Seq>,
         sink: &mut AnySink<'_>,
     ) {
-        match self.setup.actions.read(input) {
-            Action::Plain(input) => return self.apply_plain_input(input, cause, sink),
-            Action::CancelRequests(_) | Action::Stall(_) => {
+        match input {
+            Input::Cancel(_) | Input::Stall(_) => {
                 (self.parts.expect_resilience().on_resilience_input)(self, input, cause, sink);
                 return;
             }
-            Action::DelayMessage { message, by } => {
+            &Input::DelayMessage { message, by } => {
                 self.containers.disturbed_at =
                     self.containers.disturbed_at.max(self.timeline.now + by);
                 self.network.delay_message(Seq(message), by, &mut self.timeline);
@@ -80,7 +79,7 @@ impl World {
                     &mut self.timeline,
                 );
             }
-            Action::MendLink(first, second) => {
+            Input::MendLink(first, second) => {
                 if let Ok(ends) = self.sites().find_cut_link(first, second, &self.network) {
                     self.network.mend_link(
                         ends,
@@ -91,11 +90,15 @@ impl World {
                     );
                 }
             }
-            Action::FlushCache(name) => self.extensions.flush_caches(name, &read_context!(self)),
-            Action::SetLoad { percent, class } => {
-                self.sources.set_load(percent, class, &self.setup, &mut self.timeline)
-            }
-            Action::CancelFaults => self.inputs.cancel_faults(&self.setup, &mut self.timeline),
+            Input::Flush(name) => self.extensions.flush_caches(name, &read_context!(self)),
+            Input::SetLoad(change) => self.sources.set_load(
+                change.percent,
+                change.class.as_deref(),
+                &self.setup,
+                &mut self.timeline,
+            ),
+            Input::CancelFaults => self.inputs.cancel_faults(&self.setup, &mut self.timeline),
+            _ => return self.apply_plain_input(input, cause, sink),
         }
         self.extensions.review_units_soon(&mut self.timeline);
     }
@@ -145,16 +148,12 @@ impl Inputs {
     fn cancel_faults(&mut self, setup: &Setup, timeline: &mut Timeline) {
         let now = timeline.now;
         let script = &self.script;
-        let is_this_step =
-            |step: &Step| step.at == now && setup.actions.read(&step.input) == Action::CancelFaults;
+        let is_this_step = |step: &Step| step.at == now && step.input == Input::CancelFaults;
         // The step of an alarm is not in the script, and counts as following it.
         let position = script.iter().rposition(is_this_step).unwrap_or(script.len());
         self.cancelling_step = self.cancelling_step.max(Some(position));
         for (index, step) in script[..setup.script_steps].iter().enumerate() {
-            if step.at > now
-                && setup.actions.is_fault_or_repair(&step.input)
-                && self.is_cancelled(index)
-            {
+            if step.at > now && step.input.is_fault_or_repair() && self.is_cancelled(index) {
                 timeline.event_queue.remove_matching(Timer::ScriptStep(index as u32));
             }
         }

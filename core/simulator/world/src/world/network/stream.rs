@@ -25,7 +25,7 @@ use std::hint::cold_path;
 use switchyard_base::clock::{Duration, Time};
 use switchyard_base::event_queue::{EventRank, Lane};
 use switchyard_base::ids::{ReplicaId, Seq};
-use switchyard_scenario::{Input, Intervention};
+use switchyard_scenario::Input;
 use switchyard_trace::trace::{AnySink, DropReason, EventKind, MessageKind, Site};
 
 /// The time that a sender waits before it retransmits a lost message.
@@ -201,8 +201,7 @@ impl World {
     #[doc(hidden)]
     pub fn skip_futile_retransmissions(&mut self) {
         let link_changes = self.inputs.script.iter().filter(|step| {
-            matches!(step.input, Input::Heal(_) | Input::Impair(_))
-                || matches!(step.input.intervention(), Some(Intervention::MendLink(..)))
+            matches!(step.input, Input::Heal(_) | Input::Impair(_) | Input::MendLink(..))
         });
         self.network.last_link_change =
             link_changes.map(|step| step.at).max().unwrap_or(Time::ZERO);

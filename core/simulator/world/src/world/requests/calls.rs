@@ -95,7 +95,7 @@ impl PlannedCall {
             for (stage, calls) in (0..).zip(stages) {
                 for (index_in_stage, mut call) in (0..).zip(calls.iter().copied()) {
                     let users = if call.connections.is_some() {
-                        PoolUsers::Call(source.class(), call.position)
+                        PoolUsers::Call(&source.class, call.position)
                     } else {
                         PoolUsers::Tiers(source.tier_index(), tiers.tier_of[call.callee])
                     };
@@ -111,7 +111,7 @@ impl PlannedCall {
                         call,
                         pool,
                         is_message,
-                        inherits_priority: sources[call.callee].priority().is_none(),
+                        inherits_priority: sources[call.callee].priority.is_none(),
                         is_sole,
                         stage,
                         index_in_stage,

@@ -401,34 +401,34 @@ impl Requests {
         let mut call_lists = PlannedCall::lists(model);
 
         for (source_index, source) in model.sources().enumerate() {
-            let count = source.clients().unwrap_or(1);
+            let count = source.clients.unwrap_or(1);
             let spec = ClientSpec {
                 seed,
                 service: setup.sources[source_index].service.clone(),
                 keys: source.keys().as_ref().map(KeySampler::new),
-                think: source.think().as_ref().map(Sampler::new).transpose()?,
-                limit: source.limit(),
-                end: source.end(),
+                think: source.think.as_ref().map(Sampler::new).transpose()?,
+                limit: source.limit,
+                end: source.end,
                 calls: std::mem::take(&mut call_lists[source_index]),
-                abandon_after: source.patience().as_ref().map(Sampler::new).transpose()?,
+                abandon_after: source.patience.as_ref().map(Sampler::new).transpose()?,
                 depth: graph.depths[source_index],
                 admission_index: admission_indices[source_index],
                 has_class_guards: setup.sources[source_index].guard.is_some(),
                 client_count: count,
-                has_arrivals: source.arrivals().is_some()
-                    || source.think().is_some()
-                    || !source.tasks().is_empty(),
+                has_arrivals: source.arrivals.is_some()
+                    || source.think.is_some()
+                    || !source.tasks.is_empty(),
                 timeout: source.timeout().overriding().copied().flatten(),
                 retry: source.retry().overriding().cloned().flatten(),
-                poison_probability: source.poison(),
+                poison_probability: source.poison,
             };
-            self.has_server_checks |= source.poison() > 0.0;
+            self.has_server_checks |= source.poison > 0.0;
 
             self.add_group(spec, setup);
             for number in 0..count {
                 self.start_think_time(
                     ClientId { source: source_index as u16, number },
-                    source.start(),
+                    source.start,
                     timeline,
                 );
             }

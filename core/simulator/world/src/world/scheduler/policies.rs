@@ -224,7 +224,7 @@ impl World {
         match choice {
             PolicyChoice::Balance(policy) => self.active_policies.policies.balance = policy,
             PolicyChoice::Place(policy) => self.active_policies.policies.place = policy,
-            PolicyChoice::Predict(policy) => self.active_policies.policies.set_predictor(policy),
+            PolicyChoice::Predict(policy) => self.active_policies.policies.predict = policy,
             PolicyChoice::Queue(policy) => self.switch_queue_discipline(&policy, sink),
         }
         cause

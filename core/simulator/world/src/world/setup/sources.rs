@@ -5,10 +5,11 @@ use crate::world::workers::io::IoPlan;
 use std::collections::BTreeMap;
 use std::sync::Arc;
 use switchyard_base::clock::{Duration, Time};
+use switchyard_base::dist::ArrivalSampler;
 use switchyard_base::dist::KeySampler;
 use switchyard_base::ids::{ClassId, TenantId};
 use switchyard_base::order::{Sort as _, sort_by_key};
-use switchyard_scenario::model::{ArrivalProcess, Model, ServiceModel, SourceModel};
+use switchyard_scenario::model::{Model, SourceModel};
 use switchyard_scenario::{Arrivals, OnCrash, TaskSpec};
 use switchyard_text::localise;
 
@@ -16,14 +17,18 @@ impl Setup {
     /// Appends the next source of the workload.
     pub(super) fn add_source(&mut self, source: SourceModel, model: &Model) -> Result<(), String> {
         self.add_tenants_and_keys(source)?;
-        let class = self.class_by_name(source.class()).expect("the scenario lists every class");
+        let class = self.class_by_name(&source.class).expect("the scenario lists every class");
         let mut attributes =
             self.task_attributes(source.declared_attributes(), TaskAttributes::DEFAULT);
-        if let Some(ArrivalProcess::Basic(&Arrivals::Deterministic { every })) = source.arrivals() {
+        if let Some(Arrivals::Deterministic { every }) = source.arrivals {
             attributes.period = attributes.period.or(Some(every));
         }
 
-        let service = source.service().map(ServiceModel::sampler).transpose()?;
+        let service = source
+            .service
+            .as_ref()
+            .map(|time| time.sampler().map_err(|(_, message)| message))
+            .transpose()?;
         let generator = task_generator(source)?;
         let listed_tasks = self.list_tasks(source, class, attributes);
         let is_warm = source.cache().is_some_and(|cache| cache.warm);
@@ -42,7 +47,7 @@ impl Setup {
             fails_on_crash: source.on_crash() == OnCrash::Fail,
             avoids_failed: source.avoid_failed(),
             cache: source.cache(),
-            warm_key_count: if is_warm { key_count_of(model, source.class()) } else { 0 },
+            warm_key_count: if is_warm { key_count_of(model, &source.class) } else { 0 },
             admit: source.admit().overriding().cloned(),
             guard: source.guard().overriding().cloned(),
         });
@@ -77,8 +82,8 @@ impl Setup {
     }
 
     fn add_tenants_and_keys(&mut self, source: SourceModel) -> Result<(), String> {
-        for tenant in std::iter::once(source.tenant())
-            .chain(source.tasks().iter().map(|task| &task.tenant))
+        for tenant in std::iter::once(&source.tenant)
+            .chain(source.tasks.iter().map(|task| &task.tenant))
             .flatten()
         {
             if !self.tenant_ids.contains_key(tenant) {
@@ -88,9 +93,8 @@ impl Setup {
                 self.tenants.push(tenant.clone());
             }
         }
-        for key in std::iter::once(source.key())
-            .chain(source.tasks().iter().map(|task| &task.key))
-            .flatten()
+        for key in
+            std::iter::once(source.key()).chain(source.tasks.iter().map(|task| &task.key)).flatten()
         {
             Arc::make_mut(&mut self.keys).intern(key);
         }
@@ -104,16 +108,16 @@ impl Setup {
         class: ClassId,
         attributes: TaskAttributes,
     ) -> Vec<ListedTask> {
-        if source.tasks().is_empty() {
+        if source.tasks.is_empty() {
             return Vec::new();
         }
 
         let mut io_plans = BTreeMap::new();
-        for index in 0..source.tasks().len() {
-            let bursts = source.io_bursts(index);
+        for (index, task) in source.tasks.iter().enumerate() {
+            let bursts = &task.io_bursts;
             if !bursts.is_empty() {
                 io_plans.insert(index, IoPlan::Bursts(self.bursts.len()));
-                self.bursts.push(bursts.to_vec());
+                self.bursts.push(bursts.clone());
             }
         }
 
@@ -122,7 +126,7 @@ impl Setup {
         };
         let first_vertex =
             self.sources.iter().map(|source| source.listed_tasks.len()).sum::<usize>();
-        let listed_tasks = source.tasks().iter().enumerate().map(|(index, task)| ListedTask {
+        let listed_tasks = source.tasks.iter().enumerate().map(|(index, task)| ListedTask {
             vertex: (first_vertex + index) as u32,
             name: task.name.clone(),
             class: class_of(task),
@@ -145,18 +149,18 @@ impl Setup {
 }
 
 fn task_generator(source: SourceModel) -> Result<Option<TaskGenerator>, String> {
-    let Some(arrivals) = source.arrivals() else { return Ok(None) };
+    let Some(arrivals) = source.written().arrivals.as_ref() else { return Ok(None) };
     Ok(Some(TaskGenerator {
-        arrivals: arrivals.sampler()?,
+        arrivals: ArrivalSampler::new(arrivals)?,
         keys: source.keys().as_ref().map(KeySampler::new),
-        limit: source.limit().unwrap_or(u64::MAX),
-        start: source.start(),
-        end: source.end().unwrap_or(Time::NEVER),
+        limit: source.limit.unwrap_or(u64::MAX),
+        start: source.start,
+        end: source.end.unwrap_or(Time::NEVER),
     }))
 }
 
 fn mean_work(source: SourceModel, listed: &[ListedTask]) -> Duration {
-    match source.service() {
+    match source.written().service.as_ref() {
         Some(service) => service.mean(),
         None => {
             let total: Duration = listed.iter().map(|task| task.work).sum();
@@ -178,7 +182,7 @@ fn key_count_of(model: &Model<'_>, class: &str) -> u32 {
             None if source.key().is_some() => 0,
             None => inherited[index],
         };
-        if source.class() == class {
+        if &source.class == class {
             key_count = key_count.max(count);
         }
         for call in graph.stages[index].iter().flatten().filter(|call| call.probability > 0.0) {

@@ -8,7 +8,7 @@ use crate::seeds::check_seeds;
 use serde_json::{Value, json};
 use switchyard_base::clock::Time;
 use switchyard_base::ids::TaskId;
-use switchyard_scenario::RunConfig;
+use switchyard_scenario::Scenario;
 use switchyard_world::expect::measured_value;
 use switchyard_world::world::World;
 
@@ -263,10 +263,10 @@ fn require(holds: bool, failure: String, scenario: &Value) -> Result<(), String>
     if holds { Ok(()) } else { Err(format!("{failure}\n{scenario}")) }
 }
 
-fn start(scenario: &Value) -> World {
-    let config = RunConfig::parse(&scenario.to_string());
-    let config = config.unwrap_or_else(|error| panic!("{error}\n{scenario}"));
-    World::from_config(&config).unwrap()
+fn start(document: &Value) -> World {
+    let scenario = Scenario::parse(&document.to_string());
+    let scenario = scenario.unwrap_or_else(|error| panic!("{error}\n{document}"));
+    World::new(&scenario).unwrap()
 }
 
 fn run(scenario: &Value) -> World {

@@ -2,7 +2,7 @@
 
 use super::examples::check_examples;
 use switchyard_base::clock::Duration;
-use switchyard_scenario::RunConfig;
+use switchyard_scenario::Scenario;
 use switchyard_world::spans::{
     PathSegment, RequestChoice, SPANS_MAX, SpanError, SpanKind, SpanTree,
 };
@@ -18,8 +18,8 @@ workload:
 - {class: db, nodes: [db], service: {fixed: 2ms}}";
 
 fn spans(text: &str, overrides: &[(&str, &str)], request: &str) -> Result<SpanTree, SpanError> {
-    let config = RunConfig::parse_with(text, overrides).unwrap();
-    World::from_config(&config).unwrap().request_spans(request.parse()?)
+    let scenario = Scenario::parse_with(text, overrides).unwrap();
+    World::new(&scenario).unwrap().request_spans(request.parse()?)
 }
 
 fn describe_path(tree: &SpanTree) -> String {

@@ -2,7 +2,7 @@
 
 use switchyard_base::clock::Time;
 use switchyard_base::ids::{NodeId, TaskId};
-use switchyard_scenario::RunConfig;
+use switchyard_scenario::Scenario;
 use switchyard_world::expect::measured_value;
 use switchyard_world::progress::Cause;
 use switchyard_world::view::TaskStatus;
@@ -29,7 +29,7 @@ const WAITS: [(&str, &str); 5] = [
 ];
 
 fn run(overrides: &[(&str, &str)]) -> World {
-    let mut world = World::from_config(&RunConfig::parse_with(TIERS, overrides).unwrap()).unwrap();
+    let mut world = World::new(&Scenario::parse_with(TIERS, overrides).unwrap()).unwrap();
     world.run(Time::NEVER, &mut ());
     world
 }

@@ -2,8 +2,8 @@
 //! the laboratory's page needs none of their words.
 
 use super::message_kind;
-use switchyard::lab::replay::Replay;
 use switchyard_diagram::{Language, escape_xml};
+use switchyard_laboratory::replay::Replay;
 use switchyard_text::translate;
 use switchyard_view::pictures::ClickAction;
 use switchyard_view::pictures::cluster_state::{ClusterState, Message, Node};

@@ -18,7 +18,7 @@ use switchyard_api::ids::TaskId;
 use switchyard_api::link::RunLink;
 use switchyard_api::policy::Policy;
 use switchyard_api::rng::Rng;
-use switchyard_api::scenario::{Input, RunConfig};
+use switchyard_api::scenario::{Input, Scenario, from_text};
 use switchyard_api::script::{Role, Script};
 use switchyard_api::session::Session;
 use switchyard_api::trace::EventKind;
@@ -37,7 +37,7 @@ fn wait(player: &mut Player, millis: u64) -> Frame {
 }
 
 fn act(player: &mut Player, action: &str) {
-    player.apply_input(Input::parse_action(action).unwrap()).unwrap();
+    player.apply_input(from_text::<Input>(action).unwrap()).unwrap();
 }
 
 /// Uses one random control, as the page would. A choice of the current policy is refused.
@@ -88,8 +88,7 @@ fn independent_ghost(frame: &Frame) -> Option<Session> {
         removed = inputs.remove(index);
     }
 
-    let mut session =
-        Session::from_config(builtin::config(SCHEDULING_SANDBOX_KEY).unwrap()).unwrap();
+    let mut session = Session::new(builtin::scenario(SCHEDULING_SANDBOX_KEY).unwrap()).unwrap();
     for step in inputs {
         session.seek(Time(step.at.0 - 1));
         session.apply_input(step.input).unwrap();
@@ -410,7 +409,8 @@ fn a_contrast_stays_the_ghost_and_gets_the_inputs() {
     let mut player = player("two-choices");
     player.set_ghost_enabled(true);
     player.set_lookahead_enabled(true);
-    player.set_default_baseline(|config| Contrast::for_builtin("two-choices")?.apply_to(config));
+    player
+        .set_default_baseline(|scenario| Contrast::for_builtin("two-choices")?.apply_to(scenario));
     wait(&mut player, 5_000);
     for action in ["set_load: {percent: 150}", "slow: {node: w3, factor: 0.5}"] {
         act(&mut player, action);
@@ -442,7 +442,7 @@ fn the_load_counts_only_the_sources_that_are_sending() {
     let text = "{version: 1, until: 30s, nodes: [{count: 2}], workload: [
         {arrivals: {poisson: {rate: 3}}, service: {fixed: 1ms}, end: 10s},
         {arrivals: {deterministic: {every: 500ms}}, service: {fixed: 1ms}, start: 5s, limit: 20}]}";
-    let mut player = Player::new(RunConfig::parse(text).unwrap()).unwrap();
+    let mut player = Player::new(Scenario::parse(text).unwrap()).unwrap();
     for expected in [(3.0, true), (5.0, true), (2.0, true), (0.0, false)] {
         let load = Load::at(&wait(&mut player, 4_000)).unwrap();
         assert_eq!((load.rate, load.is_adjustable), expected);
@@ -483,7 +483,7 @@ fn processor_sharing_is_no_cure_for_an_overload() {
 
 #[test]
 fn a_variant_keeps_the_load_and_the_faults_and_one_undo_takes_it_back() {
-    let origin = builtin::config("slow-node").unwrap();
+    let origin = builtin::scenario("slow-node").unwrap();
     let variant = origin.clone().into_overridden(&[("policies.balance", "greedy")]).unwrap();
     let mut player = player("slow-node");
     player.set_ghost_enabled(true);

@@ -33,7 +33,7 @@ impl Read {
         let frame = canvas.frame;
         let session = frame.session();
         let inputs = session.inputs_of(frame.branch).unwrap_or_default();
-        let past = session.model().script().iter().chain(inputs);
+        let past = session.model().script.iter().chain(inputs);
         let reads = past.filter_map(|step| match &step.input {
             Input::Read(node) | Input::ReadAs { node, .. } if step.at <= frame.view.now => {
                 Some((step.at, node))

@@ -194,7 +194,7 @@ fn a_worker_shows_the_results_on_its_disk() {
 
 #[test]
 fn a_crash_is_undetected_until_an_adaptive_detector_notices() {
-    let mut player = Player::new(builtin::config("detect-phi").unwrap()).unwrap();
+    let mut player = Player::new(builtin::scenario("detect-phi").unwrap()).unwrap();
     player.seek(Time::NEVER);
     let frame = player.frame();
     let mut marks = frame.timeline.marks().iter();

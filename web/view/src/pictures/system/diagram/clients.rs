@@ -74,7 +74,7 @@ fn results(system: &SystemFrame, lang: Lang) -> [(&'static str, Label); 2] {
         )
     };
     let p99 = clients.p99.map(|request| request.latency);
-    let is_slow = Goal::all(&system.run.config.scenario).iter().any(|goal| {
+    let is_slow = Goal::all(&system.run.scenario).iter().any(|goal| {
         matches!(goal.kind, GoalKind::Latency { .. })
             && p99.is_some_and(|p99| p99.as_secs_f64() > goal.max)
     });

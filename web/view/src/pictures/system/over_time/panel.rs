@@ -7,7 +7,6 @@ use crate::text::{Lang, Text};
 use crate::ticks::axis_max;
 use switchyard_api::clock::{Duration, Time};
 use switchyard_api::diagnosis::{Goal, GoalKind};
-use switchyard_api::scenario::model::ArrivalProcess;
 use switchyard_api::system::{ClientWindow, SystemHistory, Window};
 use switchyard_diagram::svg::Colour;
 
@@ -123,10 +122,7 @@ impl Panel {
             let is_wanted = match quantity {
                 Latency | Errors => true,
                 BacklogAge | BacklogLength => goal.is_some(),
-                Load => session
-                    .model()
-                    .sources()
-                    .any(|source| matches!(source.arrivals(), Some(ArrivalProcess::Table(_)))),
+                Load => session.model().sources().any(|source| source.rate_table().is_some()),
             };
             if is_wanted {
                 panels.push(Self::new(system, quantity, goal, lang));
@@ -229,7 +225,7 @@ fn latency_at(clients: &ClientWindow, percentile: &str) -> Option<Duration> {
 mod tests {
     use super::*;
     use crate::player::Player;
-    use switchyard_api::scenario::RunConfig;
+    use switchyard_api::scenario::Scenario;
 
     #[test]
     fn a_run_that_meets_its_goal_stays_under_the_line_of_that_goal() {
@@ -239,7 +235,7 @@ mod tests {
             service: {fixed: 100us}, threads: 100, calls: db}, \
             {class: db, nodes: [db], service: {exponential: {mean: 10ms}}}], \
             expect: {requests.latency.p50: {max: 0.025}}}";
-        let mut player = Player::new(RunConfig::parse(text).unwrap()).unwrap();
+        let mut player = Player::new(Scenario::parse(text).unwrap()).unwrap();
         player.set_lookahead_enabled(true);
         let frame = player.frame_after_lookahead();
         let latency = &Panel::all(frame.system().unwrap(), Lang::En)[0];

@@ -1,6 +1,5 @@
-//! Tests that the YAML keys that `Scenario` has no fields for, and that `RunConfig` stores beside
-//! it, survive files, overrides, share links, databases, races (comparisons of settings) and
-//! parameter sweeps.
+//! Tests that the keys for I/O bursts, tiers and scale-ups survive files, overrides, share links,
+//! databases, races (comparisons of settings) and parameter sweeps.
 
 #![cfg(not(target_arch = "wasm32"))]
 #![cfg(feature = "cli")]
@@ -8,12 +7,12 @@
 use super::store_cli::TestFolder;
 use serde_json::Value;
 use switchyard::clock::Time;
-use switchyard::link::{self, RunLink};
 use switchyard::queue::QueuePolicy;
-use switchyard::scenario::{RunConfig, Scenario};
+use switchyard::scenario::Scenario;
 use switchyard::script::Script;
 use switchyard::session::Session;
 use switchyard::world::World;
+use switchyard_api::link::RunLink;
 use switchyard_support::Edited as _;
 
 /// A scenario with I/O bursts and context switches. P1 runs during seconds 0-3 and 6-8. P2 runs
@@ -34,25 +33,25 @@ fn makespan(folder: &TestFolder, args: &str) -> Value {
 }
 
 #[test]
-fn added_keys_survive_files_overrides_links_and_databases() {
-    let folder = TestFolder::new("additions");
-    let config = RunConfig::parse(IO_BURST_SCENARIO).unwrap();
-    folder.write("exam.yaml", &config.to_yaml());
+fn keys_survive_files_overrides_links_and_databases() {
+    let folder = TestFolder::new("scenario_keys");
+    let scenario = Scenario::parse(IO_BURST_SCENARIO).unwrap();
+    folder.write("exam.yaml", &scenario.to_yaml());
     assert_eq!(makespan(&folder, "exam.yaml --store runs.db"), 11.0);
     assert_eq!(makespan(&folder, "exam.yaml --set context_switch=0"), 9.0);
     assert_eq!(makespan(&folder, "exam.yaml --set workload.0.tasks.1.io_bursts.0.length=6s"), 13.0);
     let stored =
         folder.query_rows("runs.db", "SELECT content FROM documents WHERE format = 'scenario'");
-    assert_eq!(RunConfig::parse(&stored).unwrap(), config);
+    assert_eq!(Scenario::parse(&stored).unwrap(), scenario);
 
-    let mut session = Session::from_config(config.clone()).unwrap();
+    let mut session = Session::new(scenario.clone()).unwrap();
     session.seek(Time(5_000_000));
     let text = RunLink::from_session(&session).encode();
     assert_eq!(makespan(&folder, &text), 11.0);
     let (opened, divergence) = RunLink::decode(&text).unwrap().open().unwrap();
-    assert_eq!(opened.config(), &config);
+    assert_eq!(opened.scenario(), &scenario);
     assert_eq!(divergence, None);
-    assert!(link::decode(&text).is_err());
+    assert!(RunLink::decode(&text).is_err());
 }
 
 #[test]
@@ -61,29 +60,29 @@ fn keys_of_tiers_survive_links_and_databases() {
         include_str!("../../../static/manual/scenarios/look-aside-cache.yaml"),
         include_str!("../../../static/manual/scenarios/rising-load.yaml"),
     ] {
-        let config = RunConfig::parse(text).unwrap();
-        let link = RunLink::from_config(config.clone()).try_encode().unwrap();
+        let scenario = Scenario::parse(text).unwrap();
+        let link = RunLink::from_scenario(scenario.clone()).try_encode().unwrap();
         let folder = TestFolder::new("tier_keys");
         folder.run_ok(&format!("run {link} --store runs.db"));
         let stored = folder.run_ok("show runs.db 1 --format scenario");
-        assert_eq!(RunConfig::parse(&stored).unwrap(), config);
+        assert_eq!(Scenario::parse(&stored).unwrap(), scenario);
     }
 }
 
 #[test]
 fn a_script_of_one_class_is_metered_and_known_to_its_link() {
     switchyard::script::install();
-    let mut config = RunConfig::parse(IO_BURST_SCENARIO).unwrap();
+    let mut scenario = Scenario::parse(IO_BURST_SCENARIO).unwrap();
     let endless = QueuePolicy::scripted(Script::new("fn key(task, now) { loop {} }"));
-    config.edit_source(0, |_, added| added.queue = endless);
-    let mut world = World::from_config(&config).unwrap();
+    scenario.workload[0].queue = endless;
+    let mut world = World::new(&scenario).unwrap();
     world.run(Time::NEVER, &mut ());
     assert!(world.script_fault().is_some());
-    assert!(RunLink::from_config(config).has_script());
+    assert!(RunLink::from_scenario(scenario).has_script());
 }
 
 #[test]
-fn races_and_sweeps_preserve_and_vary_added_keys() {
+fn races_and_sweeps_preserve_and_vary_keys() {
     let folder = TestFolder::new("additions_varied");
     folder.write("exam.yaml", IO_BURST_SCENARIO);
     folder.write(
@@ -104,9 +103,9 @@ fn races_and_sweeps_preserve_and_vary_added_keys() {
 }
 
 #[test]
-fn added_key_errors_have_locations_and_scenario_parse_rejects_added_keys() {
+fn errors_in_keys_have_locations() {
     let error =
-        |from: &str, to: &str| RunConfig::parse(&IO_BURST_SCENARIO.edited(from, to)).unwrap_err();
+        |from: &str, to: &str| Scenario::parse(&IO_BURST_SCENARIO.edited(from, to)).unwrap_err();
     let range_error = error("after: 1s", "after: 3s");
     assert_eq!(range_error.line, 7);
     assert_eq!(&*range_error.path, "workload.0.tasks.1.io_bursts.0.after");
@@ -118,13 +117,6 @@ fn added_key_errors_have_locations_and_scenario_parse_rejects_added_keys() {
         error("context_switch", "contextswitch")
             .message
             .contains("did you mean \"context_switch\"")
-    );
-    let unsupported_error =
-        Scenario::parse(&IO_BURST_SCENARIO.edited("context_switch: 1s", "seed: 1")).unwrap_err();
-    assert!(unsupported_error.line == 6, "{unsupported_error}");
-    assert!(
-        unsupported_error.message.starts_with("io_bursts is not supported here"),
-        "{unsupported_error}"
     );
 }
 
@@ -140,7 +132,7 @@ fn a_task_that_begins_and_ends_with_io_is_done_once_whatever_happens_to_its_work
         )
     };
     let run_to_end = |step: &str| {
-        let mut world = World::from_config(&RunConfig::parse(&text(step)).unwrap()).unwrap();
+        let mut world = World::new(&Scenario::parse(&text(step)).unwrap()).unwrap();
         world.run(Time::NEVER, &mut ());
         (world.tally().completed, world.view().metrics.all.wait.mean)
     };
@@ -153,7 +145,7 @@ fn a_task_that_begins_and_ends_with_io_is_done_once_whatever_happens_to_its_work
         assert_eq!(completed, 3, "{fault} at {at}");
     }
     let binding_error =
-        RunConfig::parse_with(&text(""), &[("policies.binding", "late")]).unwrap_err();
+        Scenario::parse_with(&text(""), &[("policies.binding", "late")]).unwrap_err();
     assert!(binding_error.message.contains("only under early binding"), "{binding_error}");
 }
 
@@ -221,12 +213,12 @@ fn the_next_burst_is_a_share_of_the_estimate() {
     let text = "{version: 1, nodes: [{}], policies: {predict: estimate, queue: {sjf: {next_burst: true}}}, workload: [{tasks: [
         {name: B, work: 3s, estimate: 20s, io_bursts: [{after: 2s, length: 1s}]},
         {name: A, work: 9s, estimate: 1s, io_bursts: [{after: 8s, length: 1s}]}]}]}";
-    let mut session = Session::from_config(RunConfig::parse(text).unwrap()).unwrap();
+    let mut session = Session::new(Scenario::parse(text).unwrap()).unwrap();
     session.seek(Time(1));
     assert_eq!(session.view().workers[0].running[0].name, "A");
     // Task A's second burst is likewise a share of the estimate: one ninth.
     let text = text.edited("estimate: 1s", "estimate: 9ms");
-    let mut session = Session::from_config(RunConfig::parse(&text).unwrap()).unwrap();
+    let mut session = Session::new(Scenario::parse(&text).unwrap()).unwrap();
     session.seek(Time(9_500_000));
     let waiting = session.view().workers[0].queue.tasks[0].id;
     assert_eq!(session.world().queue_keys(switchyard::ids::NodeId(0), &[waiting]), [Some(1_000)]);
@@ -240,18 +232,18 @@ fn a_scale_up_of_900_percent_takes_2_replicas_to_20() {
             up: {policies: [{by: 1, per: 60s}, {by: 900%, per: 60s}]}}]},
         expect: {autoscalers.web.replicas: 20}}";
     let folder = TestFolder::new("large-scale-up");
-    let mut config = RunConfig::parse(text).unwrap();
-    folder.write("scale.yaml", &config.to_yaml());
+    let mut scenario = Scenario::parse(text).unwrap();
+    folder.write("scale.yaml", &scenario.to_yaml());
     folder.run_ok("run scale.yaml");
-    let link = RunLink::from_session(&Session::from_config(config.clone()).unwrap()).encode();
-    assert_eq!(RunLink::decode(&link).unwrap().to_config(), config);
+    let link = RunLink::from_session(&Session::new(scenario.clone()).unwrap()).encode();
+    assert_eq!(RunLink::decode(&link).unwrap().to_scenario(), scenario);
     let (_, summary, _) =
         folder.run(&format!("run {link} --set autoscale.services.0.up.policies.1.by=300%"));
     assert!(summary.contains("8, expected 20"), "{summary}");
 
-    config.scenario.autoscale = None;
-    config.scenario.expect.clear();
-    assert_eq!(config.check().unwrap_err().path, "autoscale.services.0.up.policies.1");
+    scenario.autoscale = None;
+    scenario.expect.clear();
+    assert_eq!(scenario.check().unwrap_err().path, "autoscale.services.0.up.policies.1");
 }
 
 #[test]
