@@ -24,7 +24,7 @@ jobs:
         ~/.cache/switchyard
     steps:
       - uses: actions/checkout@v7
-      - uses: actions/setup-node@v6
+      - uses: actions/setup-node@v7
         with:
           node-version: 26
       - id: cache

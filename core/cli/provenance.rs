@@ -37,7 +37,7 @@ impl<'a> Provenance<'a> {
         model: Option<&Model>,
     ) -> Self {
         let [full, short] =
-            overrides.map(|pairs| document::ReportProvenance::from_model(source, pairs, model));
+            overrides.map(|pairs| document::ReportProvenance::new(source, pairs, model));
         Self { full, short }
     }
 

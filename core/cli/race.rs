@@ -94,7 +94,6 @@ pub fn race(options: &Options) -> Result<ExitCode> {
     let mut loaded =
         options.columns.load_scenario_to_vary(&options.scenario, &overrides, &mut settings)?;
     let scenario = &loaded.scenario;
-    let scenario = &loaded.scenario;
     let model = Model::new(scenario);
     let name = || input::display_name(&options.scenario);
 
@@ -163,17 +162,13 @@ pub fn race(options: &Options) -> Result<ExitCode> {
 
             out = output::open(options.output.as_deref())?;
             match options.format {
-                Format::Text => writeln!(
-                    out,
-                    "{}\n{provenance}",
-                    export::race::text_of_results(scenario, &results)
-                )?,
-                Format::Csv => {
-                    export::race::csv_of_results(&results, provenance.wrap_csv_writer(&mut out)?)?
+                Format::Text => {
+                    writeln!(out, "{}\n{provenance}", export::race::text(scenario, &results))?
                 }
+                Format::Csv => export::race::csv(&results, provenance.wrap_csv_writer(&mut out)?)?,
                 Format::Json => write_json(
                     &mut out,
-                    export::race::json_of_results(scenario, &results),
+                    export::race::json(scenario, &results),
                     &notes,
                     &provenance,
                 )?,

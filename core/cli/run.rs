@@ -316,7 +316,7 @@ pub fn run(options: &Options) -> Result<ExitCode> {
 
     // The stored documents are those that the page stores, so they have no causes.
     if let Some((store_writer, file)) = run.store_writer.take().zip(options.store.as_ref()) {
-        let summary = summary::text_from_model(&model, &view, &report, &run_progress, &layers);
+        let summary = summary::text(&model, &view, &report, &run_progress, &layers);
         let text = format!("{summary}{provenance}\n");
         let json = document().to_json();
         let end = RunResults { report: &report, text, json, is_early: run.stopped };
@@ -336,7 +336,7 @@ pub fn run(options: &Options) -> Result<ExitCode> {
             out.write_all(output::escape_controls(&text).as_bytes())?
         }
         Format::Json => out.write_all(document().with_causes(&causes).to_json().as_bytes())?,
-        Format::Metrics => metrics::write_with_layers(
+        Format::Metrics => metrics::write(
             &view.metrics.series,
             &layers,
             view.now,

@@ -16,7 +16,8 @@ pub mod store {
 
     pub use switchyard_laboratory::store::{
         BUILTINS, Cas, Clients, ConflictResolution, ConsistencyLevel, Counterexample, DataModel,
-        LinkDelay, Network, OperationMix, Quorum, Recipe, RecipeKind, Step, Store, Transaction,
+        LinkDelay, Network, OperationMix, Quorum, Recipe, RecipeKind, RecipeMistake, Step, Store,
+        Transaction,
     };
 }
 

@@ -8,6 +8,6 @@ pub use switchyard_api::race::{
     LANE_COUNT_RANGE, Lane, LaneAtLoad, LoadPoint, PairedComparison, RACE_METRICS, Race, RaceError,
     RaceMetric, Row, SEED_COUNT_RANGE, Setting, Sweep, TURNAROUND_STATISTICS, Table,
     TaskTransition, TurnaroundStatistic, Unit, WorkCounts, WorkerAction, combine_axes, lanes,
-    loads_between, offered_load, parse_axis, parse_setting, scale_to_load, settings_from_policies,
+    loads_between, parse_axis, parse_setting, scale_to_load, settings_from_policies,
     settings_from_protocols,
 };

@@ -11,7 +11,7 @@ from fontTools.ttLib import TTFont
 from fontTools.varLib.instancer import instantiateVariableFont
 
 FOLDER = Path(__file__).resolve().parent
-WIDTHS_FILE = FOLDER.parents[1] / "core/diagram/src/svg/font/widths.rs"
+WIDTHS_FILE = FOLDER.parents[1] / "core/checkers/diagram/src/svg/font/widths.rs"
 ASCII = "".join(map(chr, range(0x20, 0x7F)))
 LETTERS = "".join(map(chr, range(0xC0, 0x100)))
 SYMBOLS = "\u00a0°±²³µ·–—‘’“”…‹›←↑→↓−∞≈≠≤≥○●✓✗"

@@ -71,16 +71,14 @@ async fn five_pasted_jobs_show_what_they_wait_under_each_discipline() -> Result<
 #[tokio::test]
 async fn practice_reports_the_first_wrong_slot_and_accepts_the_right_chart() -> Result<()> {
     use switchyard_api::jobs::practice::{GanttSlots, generate_table};
-    use switchyard_api::jobs::{
-        Discipline, JobSet, SchedulingMethod, Settings, table::parse_jobs_with_io,
-    };
+    use switchyard_api::jobs::{JobSet, SchedulingMethod, Settings, table::parse_jobs_with_io};
 
     with_page("practice", async |page| {
         page.load("play/#practice=srtf").await?;
         page.click("practice-io").await?;
         page.expect_text("practice-table", &["(disk"]).await?;
 
-        let method = SchedulingMethod::Basic(Discipline::Srtf);
+        let method = SchedulingMethod::Srtf;
         let settings = Settings::from_link_value("");
         let (parsed_table, io_bursts) =
             parse_jobs_with_io(&generate_table(1, true, method, &settings));

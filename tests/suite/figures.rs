@@ -44,9 +44,9 @@ fn every_figure() -> impl Iterator<Item = (String, String)> {
     let others = RUNS.iter().flat_map(|(key, millis, colour_scheme, lang)| {
         // `FigureKind::TopicPicture` is the picture specific to a scenario's topic, which not every
         // scenario has.
-        let has_picture =
-            PictureKind::from_scenario(&builtin::scenario(key).expect("the scenario is built in"))
-                != PictureKind::Cluster;
+        let has_picture = PictureKind::from_model(&switchyard_api::scenario::model::Model::new(
+            &builtin::scenario(key).expect("the scenario is built in"),
+        )) != PictureKind::Cluster;
         FigureKind::ALL
             .into_iter()
             .filter(move |kind| has_picture || *kind != FigureKind::TopicPicture)

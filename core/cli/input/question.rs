@@ -12,7 +12,7 @@ use switchyard_api::import::table::heading_column;
 use switchyard_api::import::{self, Format, Imported};
 use switchyard_api::jobs::question::{Question, RuleKind, StatedRules};
 use switchyard_api::jobs::table::{Grid, Meaning, read_grid, unit_seconds};
-use switchyard_api::jobs::{Discipline, FeedbackLevel, JobSet, SchedulingMethod};
+use switchyard_api::jobs::{FeedbackLevel, JobSet, SchedulingMethod};
 use switchyard_api::markup::Lang;
 use switchyard_api::policy::Value;
 use switchyard_api::queue::QueuePolicy;
@@ -121,8 +121,7 @@ impl LoadedQuestion {
     /// Returns an error if the simulation's clock would round a time of the question.
     fn check_resolution(&self) -> Result<()> {
         let jobs = self.question.job_set(self.question.rules.to_settings());
-        let mut times =
-            vec![jobs.tick(), jobs.settings.rules.quantum, jobs.settings.context_switch];
+        let mut times = vec![jobs.tick(), jobs.settings.quantum, jobs.settings.context_switch];
         for level in &jobs.settings.levels {
             if let FeedbackLevel::Quantum(quantum) = level {
                 times.push(*quantum);
@@ -145,7 +144,7 @@ impl LoadedQuestion {
     fn scaled_jobs(&self) -> JobSet {
         let scale = |time: &mut Duration| *time = self.to_seconds(*time);
         let mut jobs = self.question.job_set(self.question.rules.to_settings());
-        scale(&mut jobs.settings.rules.quantum);
+        scale(&mut jobs.settings.quantum);
         scale(&mut jobs.settings.context_switch);
         for level in &mut jobs.settings.levels {
             if let FeedbackLevel::Quantum(quantum) = level {
@@ -159,9 +158,7 @@ impl LoadedQuestion {
     fn queue_policy(&self, jobs: &JobSet, method: SchedulingMethod) -> QueuePolicy {
         let policy = jobs.policy(method);
         match policy.key() {
-            "priority" => {
-                policy.with("larger_first", Value::Flag(jobs.settings.rules.larger_first))
-            }
+            "priority" => policy.with("larger_first", Value::Flag(jobs.settings.larger_first)),
             "lpt" => policy.with("preempt_every", Value::Duration(self.to_seconds(jobs.tick()))),
             _ => policy,
         }
@@ -179,7 +176,7 @@ impl LoadedQuestion {
         let policy = scenario.policies.queue.key();
         let stated = match policy {
             "round_robin" => vec![
-                ("quantum", rules.quanta.first().map(|_| jobs.settings.rules.quantum.to_string())),
+                ("quantum", rules.quanta.first().map(|_| jobs.settings.quantum.to_string())),
                 ("arrival_first", rules.arrival_first.map(|flag| flag.to_string())),
             ],
             "priority" => vec![("larger_first", rules.larger_first.map(|flag| flag.to_string()))],
@@ -241,7 +238,7 @@ impl LoadedQuestion {
 
         let settings = self.question.rules.to_settings();
         ensure!(
-            !settings.admits_by_priority() || !settings.rules.larger_first,
+            !settings.admits_by_priority() || !settings.larger_first,
             "a scenario admits the smaller priority first: use switchyard solve for this question"
         );
         Ok(())
@@ -270,7 +267,7 @@ impl LoadedQuestion {
         let mut phrases = Vec::new();
         if let Some(method) = methods.first() {
             phrases.push(method.name(Lang::En).to_owned());
-            let is_round_robin = *method == SchedulingMethod::Basic(Discipline::RoundRobin);
+            let is_round_robin = *method == SchedulingMethod::RoundRobin;
             if is_round_robin && self.question.rules.quanta.is_empty() && !mentions(sets, "quantum")
             {
                 phrases.push("no quantum, so that of 2 applies".to_owned());

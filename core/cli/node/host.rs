@@ -72,9 +72,6 @@ impl Host {
         // Notes are the reasons for the replica's decisions, which only a traced run needs.
         let mut outbox = Outbox::without_notes();
         let mut replica = Replica::start(start_config, &mut outbox);
-        if let Some(injected_bug) = config.policy.injected_bug() {
-            replica.break_rule(injected_bug);
-        }
 
         let [min_election_timeout, max_election_timeout] = config.params.patience();
         let needs_order = config.params.abilities().ordered_links;

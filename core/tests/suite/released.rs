@@ -1,6 +1,5 @@
-//! Backward compatibility tests: files, links, completion codes of exercises and command lines from
-//! earlier releases keep working, and the field names that other programs read stay in the outputs.
-//! `tests/released` has a folder for each release, and its README explains how to add one.
+//! Tests of the files, links, completion codes and command lines in `tests/released`, and of the
+//! names in the outputs that other programs read.
 //!
 //! Numeric results may change, because a wrong result may be corrected, but no name may disappear.
 
@@ -167,49 +166,44 @@ pub fn assert_codes_verify(codes: &str) {
     assert!(rejections.is_empty(), "{}", rejections.join("\n"));
 }
 
-/// Setting `BLESS=1` records the names that the latest release adds. The names of earlier releases
-/// are not rewritten.
+/// Further commands, for the names that the stored calls do not print. A cost is `null` without
+/// prices, a lateness without deadlines, and the winner of a load sweep in a tie.
+const FURTHER_COMMANDS: [&str; 6] = [
+    "race single-queue --policy queue=fcfs,srtf --load 0.8 --seeds 1 --until 200s --json",
+    "race convoy-fcfs --set nodes.0.price=1 --policy queue=fcfs,sjf --seeds 2 --percentiles --json",
+    "race cold-standby --policy standby=cold,hot --json",
+    "run cold-standby --json",
+    "run convoy-fcfs --set nodes.0.price=1 --set workload.0.deadline=1m --store priced.db --json",
+    "show priced.db 1 --json",
+];
+
+/// Setting `BLESS=1` adds today's names to the list. It never removes one.
 #[test]
-fn released_commands_keep_their_exit_codes_and_output_names() {
-    let releases = releases();
-    let mut earlier = BTreeSet::new();
-    for release in &releases {
-        let mut names = BTreeSet::new();
-        let scratch = scratch_for(release);
+fn commands_keep_their_exit_codes_and_output_names() {
+    let mut names = BTreeSet::new();
+    let mut scratch = PathBuf::new();
+    for release in releases() {
+        scratch = scratch_for(&release);
         for call in read_json_array(&release.join("calls.json")) {
             collect_command_names(&scratch, &call, &mut names);
         }
-        if release.ends_with("4") {
-            // The load sweep of this release is a tie, so only a longer one has a clear winner.
-            let args = "race single-queue --policy queue=fcfs,srtf --load 0.8 --seeds 1 --until 200s --json";
-            let mut call = vec![json!(0), json!("json")];
-            call.extend(args.split(' ').map(Value::from));
-            collect_command_names(&scratch, &Value::from(call), &mut names);
-        }
-        // A cost is `null` without prices, and a lateness without deadlines.
-        for args in [
-            "race convoy-fcfs --set nodes.0.price=1 --policy queue=fcfs,sjf --seeds 2 --percentiles --json",
-            "race cold-standby --policy standby=cold,hot --json",
-            "run cold-standby --json",
-            "run convoy-fcfs --set nodes.0.price=1 --set workload.0.deadline=1m --store priced.db --json",
-            "show priced.db 1 --json",
-        ] {
-            let mut call = vec![json!(0), json!("json")];
-            call.extend(args.split(' ').map(Value::from));
-            collect_command_names(&scratch, &Value::from(call), &mut names);
-        }
-        collect_scenario_names(release, &mut names);
-        let file = release.join("names.txt");
-        if std::env::var_os("BLESS").is_some() && Some(release) == releases.last() {
-            let text =
-                names.difference(&earlier).map(|name| name.clone() + "\n").collect::<String>();
-            fs::write(&file, text).expect("the file can be written");
-        }
-        let recorded = read(&file);
-        let missing: Vec<_> = recorded.lines().filter(|name| !names.contains(*name)).collect();
-        assert!(!recorded.is_empty(), "gone from the outputs:\n{}", missing.join("\n"));
-        assert!(missing.is_empty(), "gone from the outputs:\n{}", missing.join("\n"));
-        earlier.extend(recorded.lines().map(str::to_owned));
+        collect_scenario_names(&release, &mut names);
+    }
+    for args in FURTHER_COMMANDS {
+        let mut call = vec![json!(0), json!("json")];
+        call.extend(args.split(' ').map(Value::from));
+        collect_command_names(&scratch, &Value::from(call), &mut names);
+    }
+
+    let file = Path::new(env!("CARGO_MANIFEST_DIR")).join("../tests/released/names.txt");
+    let recorded = read(&file);
+    let missing: Vec<_> = recorded.lines().filter(|name| !names.contains(*name)).collect();
+    assert!(!recorded.is_empty());
+    assert!(missing.is_empty(), "gone from the outputs:\n{}", missing.join("\n"));
+
+    if std::env::var_os("BLESS").is_some() {
+        let text: String = names.into_iter().map(|name| name + "\n").collect();
+        fs::write(&file, text).expect("the file can be written");
     }
 }
 

@@ -39,9 +39,6 @@ const CODEMIRROR_MANIFESTS: [(&str, &str); 2] = [
 pub const QUICKJS_PACKAGE: &str = "@jitl/quickjs-ng-wasmfile-release-sync";
 /// The TypeScript compiler, below [`node_modules`].
 pub const TYPESCRIPT: &str = "typescript/lib/tsc.js";
-/// The version of Binaryen, which provides `wasm-opt`. The site's size limits hold for this version,
-/// so `tests/package.json` names it too.
-const BINARYEN: &str = "121";
 /// The PyPI packages that lint and type-check the Python code.
 const PYTHON_CHECKERS: [&str; 2] = ["ruff==0.17.9", "mypy==2.5.0"];
 /// Version of Python-Markdown, which most Python site generators use to render Markdown.
@@ -71,24 +68,12 @@ pub fn add_wasm_target(root: &Path) -> Result<()> {
     })
 }
 
-/// Returns the path of `wasm-opt`, or `None` if the pinned version is not installed and neither
-/// micromamba nor npm can fetch it. The site works without it, but is larger.
+/// Returns the path of `wasm-opt` of `tests/package.json`, or `None` if npm cannot install it. The
+/// site works without it, but is larger.
 ///
 /// # Errors
 /// Returns an error if there is no home folder to install it in.
 pub fn wasm_opt() -> Result<Option<PathBuf>> {
-    if let Some(found) = find_on_path("wasm-opt")
-        && let Some(version) = output_of(&found, &["--version"])
-        && version.split_whitespace().any(|word| word == BINARYEN)
-    {
-        return Ok(Some(found));
-    }
-
-    // The native program of conda-forge is 4 times as fast as that of npm.
-    if let Some(found) = conda_package("binaryen", BINARYEN, "wasm-opt")? {
-        return Ok(Some(found));
-    }
-
     let program = if cfg!(windows) { ".bin/wasm-opt.cmd" } else { ".bin/wasm-opt" };
     let found = node_module_path(program)?;
     if found.is_none() {
@@ -199,31 +184,6 @@ fn pip_packages(packages: &[&str], module: &str) -> Result<Option<PathBuf>> {
     Ok(is_installed.then_some(home))
 }
 
-/// Returns the path of `program` in a conda-forge package, installing it on first use. Returns
-/// `None` if micromamba is missing or the installation fails.
-fn conda_package(package: &str, version: &str, program: &str) -> Result<Option<PathBuf>> {
-    let home = tools_home()?.join(format!("conda-{package}-{version}"));
-    let file = home.join("bin").join(program);
-    if !file.is_file()
-        && let Some(micromamba) = find_on_path("micromamba")
-    {
-        let flags = [
-            "create",
-            "--quiet",
-            "--yes",
-            "--override-channels",
-            "--channel",
-            "conda-forge",
-            "--prefix",
-        ];
-        fetch(
-            package,
-            Command::new(micromamba).args(flags).arg(&home).arg(format!("{package}={version}")),
-        );
-    }
-    Ok(file.is_file().then_some(file))
-}
-
 /// Runs `installer` with a progress message. Returns whether it succeeded.
 fn fetch(name: &str, installer: &mut Command) -> bool {
     let fetched = step(&format!("fetching {name}: less than a minute, once"), || run(installer));
@@ -245,13 +205,6 @@ pub fn cargo_home() -> Result<PathBuf> {
 #[cfg(test)]
 mod tests {
     use super::*;
-
-    #[test]
-    fn npm_installs_the_pinned_version_of_binaryen() {
-        for (name, content) in NPM_MANIFESTS {
-            assert!(content.contains(&format!(r#""binaryen": "{BINARYEN}.0.0""#)), "{name}");
-        }
-    }
 
     #[test]
     fn codemirror_is_locked_to_its_exact_versions_and_to_no_registry() -> Result<()> {

@@ -60,12 +60,12 @@ pub fn save_run(source: &str, scenario: &Scenario, at: Time) -> Result<Vec<u8>, 
     let view = world.view();
     let report = Report::new(scenario, &view, &world, fingerprint);
     let model = Model::new(scenario);
-    let provenance = ReportProvenance::from_model(source, Vec::new(), Some(&model));
+    let provenance = ReportProvenance::new(source, Vec::new(), Some(&model));
     let progress = world.progress();
     let layers = world.layers();
     let text = format!(
         "{}{}\n",
-        summary::text_from_model(&model, &view, &report, &progress, &layers),
+        summary::text(&model, &view, &report, &progress, &layers),
         provenance.footer_line(source)
     );
     // Warnings about the scenario, and about scripted steps that could not be taken.

@@ -19,7 +19,7 @@ const EXAMPLES: [&str; 6] = [
     "workers down >= 2",
 ];
 
-/// Returns the label of an event category.
+/// Returns the label of one of [`EventCategory::LANDMARKS`].
 pub fn category_text(kind: EventCategory) -> Text {
     match kind {
         EventCategory::Election => Text::JumpTargetElection,
@@ -31,6 +31,7 @@ pub fn category_text(kind: EventCategory) -> Text {
         EventCategory::DeadlineMiss => Text::JumpTargetDeadlineMiss,
         EventCategory::Violation => Text::JumpTargetViolation,
         EventCategory::Crash => Text::JumpTargetCrash,
+        EventCategory::Restart | EventCategory::Overwrite => unreachable!("this is no landmark"),
     }
 }
 
@@ -91,7 +92,7 @@ pub fn BreakpointsDialog(scene: &Scene) -> Html {
                 </ul>
             }
             <h3>{ scene.translate(Text::JumpTo) }</h3>
-            <ul class="jumps">{ for EventCategory::ALL.map(|kind| jump_buttons(scene, kind)) }</ul>
+            <ul class="jumps">{ for EventCategory::LANDMARKS.map(|kind| jump_buttons(scene, kind)) }</ul>
         </Modal>
     }
 }

@@ -83,7 +83,7 @@ fn cause_chain(scene: &Scene, chain: &Chain) -> Html {
         .map(|(later, link)| (later.how, link))
         .collect();
     // `beside` is a contributing cause off the main chain.
-    let side_cause = chain.links.first().and_then(|link| link.beside);
+    let side_cause = chain.links.first().and_then(|link| link.contributing);
 
     // Folding a single step would save no space.
     let hidden = steps.len().saturating_sub(HEAD_STEPS + TAIL_STEPS);
@@ -110,7 +110,7 @@ fn cause_chain(scene: &Scene, chain: &Chain) -> Html {
 }
 
 fn step(scene: &Scene, edge_kind: EdgeKind, link: &Link) -> Html {
-    html! { <>{ cause_row(scene, edge_kind, link.seq, false) }{ for link.beside.map(|side_cause| side_cause_row(scene, side_cause)) }</> }
+    html! { <>{ cause_row(scene, edge_kind, link.seq, false) }{ for link.contributing.map(|side_cause| side_cause_row(scene, side_cause)) }</> }
 }
 
 /// Renders a contributing event that the chain does not follow further.

@@ -151,7 +151,7 @@ fn invariants(scene: &Scene) -> Html {
     }
 
     let view = &scene.frame.view;
-    let first_violation = view.broken;
+    let first_violation = view.violation;
     let lang = scene.ui.lang;
     let violation_text =
         first_violation.map(|violation| describe_violation(&scene.frame, lang, &violation));

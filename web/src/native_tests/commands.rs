@@ -118,7 +118,7 @@ fn playback_commands(rng: &mut Rng, browser: &Browser) -> Vec<Command> {
         Command::DeleteBranch(branch),
         Command::Compare(pick(rng, &[None, Some(branch)])),
         Command::Jump(EventCategory::Crash, direction),
-        Command::SetJumpTarget(pick(rng, &EventCategory::ALL)),
+        Command::SetJumpTarget(pick(rng, &EventCategory::LANDMARKS)),
         Command::AddBreakpoint(pick(rng, &["workers down >= 1", "nonsense"]).to_owned()),
         Command::RemoveBreakpoint(0),
         Command::TryPolicy(policy),

@@ -97,7 +97,7 @@ fn primary_action(scene: &Scene) -> (String, Option<Command>) {
         .zip(protocols::protocol_names(&frame.protocol_frames, scene.ui.lang));
     // `view.broken` is the safety violation that the protocol has shown, if any.
     if let Some((lane, name)) =
-        lanes.find(|(lane, _)| lane.view.broken.is_some() && scene.ui.embed.is_none())
+        lanes.find(|(lane, _)| lane.view.violation.is_some() && scene.ui.embed.is_none())
     {
         return (scene.translate(Text::MoreDetail).to_owned(), Some(lane::open_lane(lane, &name)));
     }

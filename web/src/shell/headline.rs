@@ -81,7 +81,7 @@ impl Headline {
 
     fn for_current_state(scene: &Scene) -> Self {
         let view = &scene.frame.view;
-        if let Some(violation) = &view.broken {
+        if let Some(violation) = &view.violation {
             return Self::for_violation(scene, violation);
         }
         // A run that has no task classes and breaks a protocol rule on purpose asks "What if ...?".

@@ -166,15 +166,15 @@ fn command_for(context: &ActionContext, verb: Verb) -> Result<Command, String> {
         Verb::RemoveJointly => joint_change(context, |voters, node| voters.without(node.id)),
         Verb::ReadStale => apply_to_selected_replica(context, |node| Input::ReadAs {
             node,
-            way: ControlReadMode::Stale,
+            mode: ControlReadMode::Stale,
         }),
         Verb::ReadIndex => apply_to_selected_replica(context, |node| Input::ReadAs {
             node,
-            way: ControlReadMode::ReadIndex,
+            mode: ControlReadMode::ReadIndex,
         }),
         Verb::ReadLease => apply_to_selected_replica(context, |node| Input::ReadAs {
             node,
-            way: ControlReadMode::Lease,
+            mode: ControlReadMode::Lease,
         }),
         Verb::AddControl => add_control_node(context),
         Verb::PartitionInHalf => partition_halves(context),

@@ -33,8 +33,8 @@ pub struct DraftId {
     student: String,
     /// The text that the draft edits. Each base has its own edit.
     base: Option<Rc<str>>,
-    /// Whether a student without a draft can restore the one without an ID. Up to 0.1.3, most
-    /// drafts were stored without it.
+    /// Whether a student without a draft can restore the one without an ID. A browser may hold
+    /// drafts that were stored without it.
     offers_anonymous: bool,
 }
 
@@ -54,7 +54,7 @@ impl DraftId {
         Self { base: Some(base.into()), ..Self::new(&format!("typed.{name}"), student) }
     }
 
-    /// Names the edit of the scenario `config`.
+    /// Names the edit of `scenario`.
     pub fn scenario(scenario: &Scenario, student: &str) -> Self {
         let name = format!("scenario.{}", truncate_for_message(&scenario.title));
         Self::edit_of(&name, student, &scenario.to_yaml())

@@ -326,7 +326,7 @@ impl ActiveExercise {
         });
         // The grade records only the first condition to avoid that came true, so it says nothing
         // about the others.
-        let invariants = (0..to_avoid.len()).map(|index| match grade.broken {
+        let invariants = (0..to_avoid.len()).map(|index| match grade.violation {
             Some((violated_index, at)) if violated_index == index && at <= now => {
                 GoalStatus::Missed
             }

@@ -56,7 +56,7 @@ pub fn result_sentences(scene: &Scene) -> Option<[String; 2]> {
     }
 
     // A safety violation matters more than a difference in a metric.
-    if state.turned_knob().is_none() || scene.frame.view.broken.is_some() {
+    if state.turned_knob().is_none() || scene.frame.view.violation.is_some() {
         return None;
     }
 

@@ -285,7 +285,7 @@ impl Frame {
 
     /// Returns whether `invariant` has been violated by the frame's time.
     pub fn is_violated(&self, invariant: Invariant) -> bool {
-        self.view.broken.is_some_and(|first| {
+        self.view.violation.is_some_and(|first| {
             first.invariant == invariant
                 || self.periods().any(|it| it.condition == Condition::Violated(invariant))
         })

@@ -116,7 +116,7 @@ impl Game {
         let is_all_shown = self.grade.reached.iter().all(|at| *at <= now);
         if self.has_begun() && is_all_shown && self.grade.is_solved(exercise) {
             Outcome::Won
-        } else if self.grade.broken.is_some_and(|(_, at)| at <= now) {
+        } else if self.grade.violation.is_some_and(|(_, at)| at <= now) {
             Outcome::Lost
         } else if exercise.scenario.until.is_some_and(|until| now >= until) {
             Outcome::OutOfTime
@@ -127,7 +127,7 @@ impl Game {
 
     /// Returns whether the next goal is reached without another move, and none is broken.
     pub fn does_waiting_help(&self) -> bool {
-        self.grade.broken.is_none() && self.grade.reached.iter().any(|at| *at > self.now())
+        self.grade.violation.is_none() && self.grade.reached.iter().any(|at| *at > self.now())
     }
 
     /// Makes the move `input`, or lets time go on for `None`. Returns a player that plays the turn.

@@ -156,7 +156,7 @@ mod tests {
                 let roles = [
                     infer_role(example.source),
                     scripted_role(&Model::new(&scripted)),
-                    role_for_picture(PictureKind::from_scenario(&scripted)),
+                    role_for_picture(PictureKind::from_model(&Model::new(&scripted))),
                 ];
                 assert_eq!(roles, [Some(role); 3], "{}", example.key);
             }

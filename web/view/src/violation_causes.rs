@@ -120,7 +120,7 @@ mod tests {
                 let mut reduced = scenario.clone();
                 // `broken` is the run's first safety violation, if any.
                 is_named(reduced.script.remove(index).at)
-                    && final_frame(reduced).view.broken.is_none()
+                    && final_frame(reduced).view.violation.is_none()
             };
             assert!((0..scenario.script.len()).any(is_needed), "{key}");
             explained.push(key);

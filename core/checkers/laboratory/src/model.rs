@@ -175,7 +175,7 @@ fn record<M: Describe>(model: &M, steps: &[String]) -> Recording {
                 "Safety violated at step {at}: expected that {en}.",
                 "安全性在第 {at} 步被违反：本应{zh}。"
             );
-            recording.broken = Some(ViolatedProperty { promise: property.name, at, text });
+            recording.violated = Some(ViolatedProperty { promise: property.name, at, text });
             break;
         }
     }
@@ -201,6 +201,6 @@ fn record_step(
         lane: participant,
         at,
         text: Text { en, zh },
-        tone: Severity::Plain,
+        severity: Severity::Plain,
     }));
 }

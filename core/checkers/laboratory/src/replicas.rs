@@ -58,8 +58,6 @@ impl NamedMessage for Message {
 #[derive(Clone, Debug)]
 pub(super) struct Replicas {
     params: AnyParams,
-    /// The key of the deliberately injected bug, if any.
-    mistake: Option<&'static str>,
     membership: Membership,
     nodes: Vec<Arc<Node>>,
     network: Network<Message>,
@@ -108,7 +106,7 @@ impl Replicas {
 
         let mut replicas = Self {
             params,
-            mistake: control.injected_bug(),
+
             membership: Membership {
                 learners: all.difference(voters),
                 ..Membership::from_voters(voters)

@@ -9,7 +9,6 @@
 
 mod consistency_level;
 mod settings;
-mod raw_recipe;
 mod script;
 mod check;
 mod state_machine;
@@ -40,6 +39,7 @@ pub use hunt::Counterexample;
 pub use script::{Cas, LinkDelay, Step, Transaction};
 pub use settings::{
     Clients, ConflictResolution, DataModel, Network, OperationMix, Quorum, Recipe, RecipeKind,
+    RecipeMistake,
 };
 
 use serde::{Deserialize, Serialize};

@@ -30,7 +30,7 @@ pub const LOG_SAFETY_FAULTS: [FaultGenerator; 11] = [
     |storm| {
         let count = storm.one_of(&[1, 2, 3]).min(storm.nodes.len());
         let voters = storm.shuffled_nodes()[..count].to_vec();
-        storm.add(Input::SetReplicas { voters, way: MembershipMethod::Joint });
+        storm.add(Input::SetReplicas { voters, mode: MembershipMethod::Joint });
     },
 ];
 

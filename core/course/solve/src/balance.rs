@@ -139,7 +139,7 @@ impl BalancerHarness {
             distance: &|_, _| Duration::ZERO,
             kilometres: &|_, _| None,
             // The compared candidates are not recorded.
-            why: None,
+            candidates: None,
         };
         self.balancer.pick(&mut cx, &request, nodes).expect("there is a node that can be chosen")
     }

@@ -32,9 +32,7 @@ mod variant_search;
 
 use crate::jobs::question::Question;
 use crate::jobs::table::{self, CellError, Column, Row};
-use crate::jobs::{
-    Discipline, Job, JobSet, JobTimes, SchedulingMethod, SchedulingRules, Settings, Solution,
-};
+use crate::jobs::{Job, JobSet, JobTimes, SchedulingMethod, Settings, Solution};
 use crate::markup::{Lang, Markup};
 use serde::Deserialize;
 use serde_json::{Value, json};
@@ -66,8 +64,8 @@ const NAME_MAX: usize = 80;
 /// The default quantum of round robin, in the unit of the sheets.
 const DEFAULT_QUANTUM: u32 = 2;
 /// The policies of sheets for which neither the teacher nor the question names any.
-const DEFAULT_POLICIES: [Discipline; 3] =
-    [Discipline::Fcfs, Discipline::Sjf, Discipline::RoundRobin];
+const DEFAULT_POLICIES: [SchedulingMethod; 3] =
+    [SchedulingMethod::Fcfs, SchedulingMethod::Sjf, SchedulingMethod::RoundRobin];
 
 /// The teacher's options for generating homework sheets. A policy or a rule that is left out comes
 /// from the sentences in `table`, or else has its default.
@@ -232,22 +230,19 @@ impl Homework {
         };
         let Some(Sheet { job_set, .. }) = sheets.first() else { return Vec::new() };
         let current = &job_set.settings;
-        let defaults = Settings::from(current.rules);
-        let with_rules = |rules| Settings { rules, ..current.clone() };
+        let defaults = Settings::default();
+
         let quantum = Duration::from_secs(DEFAULT_QUANTUM.into());
         let uses_priorities = methods.iter().any(|method| {
             *method != SchedulingMethod::Multilevel
                 && (method.has_priorities() || current.admits_by_priority())
         });
-        let larger_first = current.rules.larger_first && uses_priorities;
+        let larger_first = current.larger_first && uses_priorities;
 
         let reverted = [
-            ("quantum", with_rules(SchedulingRules { quantum, ..current.rules })),
-            (
-                "preempted_first",
-                with_rules(SchedulingRules { arrival_first: true, ..current.rules }),
-            ),
-            ("larger_first", with_rules(SchedulingRules { larger_first, ..current.rules })),
+            ("quantum", Settings { quantum, ..current.clone() }),
+            ("preempted_first", Settings { arrival_first: true, ..current.clone() }),
+            ("larger_first", Settings { larger_first, ..current.clone() }),
             ("next_burst", Settings { next_burst: defaults.next_burst, ..current.clone() }),
             (
                 "preempted_to_back",
@@ -321,7 +316,7 @@ impl Homework {
         }
 
         if question.methods.is_empty() {
-            question.methods.extend(DEFAULT_POLICIES.map(SchedulingMethod::Basic));
+            question.methods.extend(DEFAULT_POLICIES);
         }
         // The order in which the policies are named must not change the sheets.
         let mut methods = SchedulingMethod::ALL.to_vec();
@@ -335,7 +330,7 @@ impl Homework {
         if let Some(quantum) = options.default_quantum
             && question.rules.quanta.is_empty()
         {
-            settings.rules.quantum = Duration::from_secs(quantum.get().into());
+            settings.quantum = Duration::from_secs(quantum.get().into());
         }
         let set = JobSet { jobs, io, settings };
         if let Some(conflict) = methods.iter().find_map(|method| set.conflict(*method, lang)) {

@@ -1,12 +1,9 @@
 //! Textbook scheduling exercises: the schedule under each discipline, and each job's waiting time.
 //!
 //! A job has an arrival and a burst; some disciplines also need a priority or a deadline. The
-//! numbers have no unit, and 1 is simulated as one second. A [`SchedulingProblem`] converts to a
+//! numbers have no unit, and 1 is simulated as one second. A [`JobSet`] converts to a
 //! scenario and back, so that a share link can carry the jobs. The ordinary simulator runs that
 //! scenario; this module has no scheduler of its own.
-//!
-//! A `SchedulingProblem` cannot hold I/O bursts, context switches, queues with levels, several CPUs
-//! or a limit on the jobs in memory; `JobSet` in `job_set.rs` adds those.
 
 pub mod table;
 mod method;
@@ -28,7 +25,7 @@ pub use {
 use switchyard_base::clock::{Duration, Time};
 use switchyard_scenario::{Problem, Scenario, TaskSpec};
 
-/// The maximum number of jobs in a [`SchedulingProblem`].
+/// The maximum number of jobs in a [`JobSet`].
 pub const JOBS_MAX: usize = 200;
 
 /// The maximum number of simulation steps for one schedule, which the web page recomputes on every
@@ -50,53 +47,10 @@ pub struct Job {
     pub arrival: Time,
     /// The total CPU time that the job needs.
     pub burst: Duration,
-    /// The job's priority. [`SchedulingRules::larger_first`] sets the direction.
+    /// The job's priority. [`Settings::larger_first`] sets the direction.
     pub priority: Option<i32>,
     /// The absolute deadline, which is later than the arrival.
     pub deadline: Option<Time>,
-}
-
-/// The scheduling disciplines that textbooks compare.
-#[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
-pub enum Discipline {
-    /// First come, first served.
-    #[default]
-    Fcfs,
-    /// Shortest job first, without preemption.
-    Sjf,
-    /// Shortest remaining time first, the preemptive form of SJF.
-    Srtf,
-    /// Round robin.
-    RoundRobin,
-    /// Priority scheduling without preemption.
-    Priority,
-    /// Priority scheduling in which a higher-priority arrival preempts the running job.
-    PreemptivePriority,
-    /// Earliest deadline first, with preemption.
-    Edf,
-}
-
-/// The scheduling parameters and conventions that differ between textbooks and exercises.
-#[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub struct SchedulingRules {
-    /// The time slice of round robin.
-    pub quantum: Duration,
-    /// Whether, in round robin, a job that arrives just as a quantum ends queues before the
-    /// preempted job.
-    pub arrival_first: bool,
-    /// Whether the larger priority number goes first.
-    pub larger_first: bool,
-}
-
-/// A set of jobs with the discipline and rules that schedule them.
-#[derive(Clone, Debug, Default, PartialEq, Eq)]
-pub struct SchedulingProblem {
-    /// The jobs, in table order. Ties are broken by arrival time, and then by table order.
-    pub jobs: Vec<Job>,
-    /// The scheduling discipline.
-    pub discipline: Discipline,
-    /// The parameters and conventions of the discipline.
-    pub rules: SchedulingRules,
 }
 
 /// A bar of a Gantt chart: an interval in which one job runs. `Solution::io` also uses bars for
@@ -129,52 +83,8 @@ pub struct JobTimes {
 pub struct Schedule {
     /// The bars in time order. Adjacent bars of the same job are merged.
     pub bars: Vec<GanttBar>,
-    /// The results of each job, in the order of [`SchedulingProblem::jobs`].
+    /// The results of each job, in the order of [`JobSet::jobs`].
     pub times: Vec<JobTimes>,
-}
-
-impl Default for SchedulingRules {
-    fn default() -> Self {
-        Self { quantum: Duration::from_secs(2), arrival_first: true, larger_first: false }
-    }
-}
-
-impl Discipline {
-    /// All disciplines, in the usual textbook order.
-    pub const ALL: [Self; 7] = [
-        Self::Fcfs,
-        Self::Sjf,
-        Self::Srtf,
-        Self::RoundRobin,
-        Self::Priority,
-        Self::PreemptivePriority,
-        Self::Edf,
-    ];
-
-    /// Returns the discipline's identifier in links and tests.
-    pub fn key(self) -> &'static str {
-        match self {
-            Self::Fcfs => "fcfs",
-            Self::Sjf => "sjf",
-            Self::Srtf => "srtf",
-            Self::RoundRobin => "rr",
-            Self::Priority => "priority",
-            Self::PreemptivePriority => "priority-preemptive",
-            Self::Edf => "edf",
-        }
-    }
-
-    /// Returns whether the discipline applies to `jobs`. Some need at least one priority or
-    /// deadline.
-    pub fn applies_to(self, jobs: &[Job]) -> bool {
-        match self {
-            Self::Priority | Self::PreemptivePriority => {
-                jobs.iter().any(|job| job.priority.is_some())
-            }
-            Self::Edf => jobs.iter().any(|job| job.deadline.is_some()),
-            _ => true,
-        }
-    }
 }
 
 impl Job {
@@ -187,41 +97,6 @@ impl Job {
             priority: task.priority,
             deadline: task.deadline.map(|deadline| task.arrival + deadline),
         }
-    }
-}
-
-impl SchedulingProblem {
-    fn job_set(&self) -> JobSet {
-        JobSet { jobs: self.jobs.clone(), io: Vec::new(), settings: self.rules.into() }
-    }
-
-    /// Returns the scenario that runs the jobs.
-    pub fn scenario(&self) -> Scenario {
-        self.job_set().scenario(SchedulingMethod::Basic(self.discipline))
-    }
-
-    /// Recovers the problem from which `scenario` was built, if there is one. A scenario records
-    /// only the rules that its discipline uses, so the others come from `rules`.
-    pub fn from_scenario(scenario: &Scenario, rules: SchedulingRules) -> Option<Self> {
-        let (set, SchedulingMethod::Basic(discipline)) =
-            JobSet::from_scenario(&scenario.clone().into(), rules.into())?
-        else {
-            return None;
-        };
-        Some(Self { jobs: set.jobs, discipline, rules: set.settings.rules })
-            .filter(|problem| problem.scenario() == *scenario)
-    }
-
-    /// Runs the jobs to completion. Returns `None` if that takes more than [`STEPS_MAX`] steps, as
-    /// with a tiny quantum.
-    ///
-    /// # Errors
-    /// Returns an error if a job is invalid in a scenario, with the path of the invalid value.
-    pub fn schedule(&self) -> Result<Option<Schedule>, Problem> {
-        Ok(self
-            .job_set()
-            .solve(SchedulingMethod::Basic(self.discipline))?
-            .map(|solution| solution.schedule))
     }
 }
 

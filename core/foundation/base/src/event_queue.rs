@@ -17,8 +17,6 @@ use crate::clock::Time;
 use crate::order::SliceQueue;
 use heap::{Entry, Heap};
 
-// `Pending` is the name used by earlier releases.
-
 /// The tie-breaking order of events that are due at the same time.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
 #[repr(u8)]

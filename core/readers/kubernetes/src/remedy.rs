@@ -343,7 +343,7 @@ impl<'a> RemedySearch<'a> {
     fn allow_skew(&self) -> Option<Remedy> {
         let skews = self.verdicts_failing_only(FilterGate::Spread).filter_map(|verdict| {
             match &verdict.rejections[0].reason {
-                Reason::Skew { key, count, own: self_match, least: min_count, .. } => {
+                Reason::Skew { key, count, incoming: self_match, minimum: min_count, .. } => {
                     Some((count + self_match - min_count, key, count + self_match, *min_count))
                 }
                 _ => None,

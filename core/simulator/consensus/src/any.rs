@@ -404,12 +404,6 @@ macro_rules! protocols {
                 }
             }
 
-            /// Enables the deliberate protocol bug named `mistake`.
-            fn break_rule(&mut self, mistake: &str) {
-                match self {
-                    $(Self::$Name(hosted) => any::linked!($Name, hosted.replica.break_rule(mistake))),+
-                }
-            }
 
             fn on_message(&mut self, from: ReplicaId, message: AnyMessage<C, S>, out: &mut Outbox<Self>) {
                 match (self, message) {

@@ -315,11 +315,6 @@ pub trait Protocol: Clone + Debug + 'static {
     /// Starts or restarts a replica.
     fn start(boot: StartupConfig<Self>, out: &mut Outbox<Self>) -> Self;
 
-    /// Enables a deliberate protocol bug that [`Self::Params`] cannot express, because a released
-    /// struct cannot gain fields. The host calls this after each start with the value of the
-    /// parameter [`MISTAKE_PARAM_KEY`]; the keys of other bugs are ignored.
-    fn break_rule(&mut self, _mistake: &str) {}
-
     /// Handles a message from another replica.
     fn on_message(&mut self, from: ReplicaId, message: Self::Message, out: &mut Outbox<Self>);
 

@@ -39,8 +39,6 @@ use switchyard_base::ids::ReplicaId;
 pub struct MultiPaxos<C, S> {
     group: ReplicaGroup,
     params: Params,
-    /// Whether the deliberate bug `holes_ignored` is enabled.
-    skips_holes: bool,
     /// The durable state, plus the volatile record of which instances are chosen.
     #[doc(hidden)]
     pub state: Storage<C, S>,
@@ -79,7 +77,7 @@ impl<C: Value, S: Value> Protocol for MultiPaxos<C, S> {
         Self {
             group: ReplicaGroup::from_boot(&boot),
             params: boot.params,
-            skips_holes: false,
+
             commit: boot.storage.base_index(),
             state: boot.storage,
             role: Role::Follower,
@@ -90,11 +88,6 @@ impl<C: Value, S: Value> Protocol for MultiPaxos<C, S> {
             last_sent: Index::ZERO,
             commit_waiters: CommitWaiters::default(),
         }
-    }
-
-    /// Enables the deliberate bug named `mistake`.
-    fn break_rule(&mut self, mistake: &str) {
-        self.skips_holes = mistake == "holes_ignored";
     }
 
     fn on_message(&mut self, from: ReplicaId, message: Message<C, S>, out: &mut Outbox<Self>) {

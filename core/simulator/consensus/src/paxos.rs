@@ -77,9 +77,6 @@ pub enum Write<C, S> {
 pub struct Paxos<C, S> {
     group: ReplicaGroup,
     params: Params,
-    /// Whether the deliberate bug (mistake) `any_value` is enabled, with which a proposer adopts
-    /// any accepted value, whatever its ballot.
-    adopts_any_accepted_value: bool,
     /// The log of chosen values. Invariant: every entry is applied.
     chosen: LogExecutor<C, S>,
     /// The index up to which `chosen` is on disk.
@@ -124,7 +121,7 @@ impl<C: Value, S: Value> Protocol for Paxos<C, S> {
         Self {
             group,
             params,
-            adopts_any_accepted_value: false,
+
             chosen,
             stored_index,
             decrees,
@@ -134,10 +131,6 @@ impl<C: Value, S: Value> Protocol for Paxos<C, S> {
             backoff: Backoff::default(),
             commit_waiters,
         }
-    }
-
-    fn break_rule(&mut self, mistake: &str) {
-        self.adopts_any_accepted_value = mistake == "any_value";
     }
 
     fn on_message(&mut self, from: ReplicaId, message: Message<C, S>, out: &mut Outbox<Self>) {

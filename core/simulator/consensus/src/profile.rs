@@ -177,15 +177,8 @@ macro_rules! reasons {
 
 /// Generates a protocol's `Mistake` enum, the parameter that selects one, and `MISTAKES`. Examples
 /// are in `mistakes/KEY.yaml`.
-///
-/// A released `Mistake` enum cannot gain variants, so newer mistakes go in braces at the end and
-/// have only keys. Raft reads them into its `Rules`, the other protocols in
-/// [`super::Protocol::break_rule`].
 macro_rules! mistakes {
-    (
-        $($Name:ident $key:literal [$($breaks:ident),*] $question:literal;)+
-        $({ $($extra_key:literal [$($extra_breaks:ident),*] $extra_question:literal;)+ })?
-    ) => {
+    ($($Name:ident $key:literal [$($breaks:ident),*] $question:literal;)+) => {
         /// A rule that is broken on purpose.
         #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
         pub enum Mistake {
@@ -196,7 +189,7 @@ macro_rules! mistakes {
             pub(super) const PARAM: switchyard_base::policy::Param = switchyard_base::policy::Param {
                 key: $crate::MISTAKE_PARAM_KEY,
                 help: "Injects a bug that breaks one rule of the protocol, to show why the rule is needed.",
-                kind: switchyard_base::policy::ParamKind::Choice { options: &["none", $($key,)+ $($($extra_key,)+)?], default: 0 },
+                kind: switchyard_base::policy::ParamKind::Choice { options: &["none", $($key),+], default: 0 },
             };
 
             pub(super) fn from_values(values: switchyard_base::policy::KeyedValues<'_>) -> Option<Self> {
@@ -206,17 +199,13 @@ macro_rules! mistakes {
         }
 
         const MISTAKES: &[$crate::BrokenRule] = &[
-            $(mistakes!(@rule $key [$($breaks),*] $question),)+
-            $($(mistakes!(@rule $extra_key [$($extra_breaks),*] $extra_question),)+)?
+            $($crate::BrokenRule {
+                key: $key,
+                question: $question,
+                example: include_str!(concat!("mistakes/", $key, ".yaml")),
+                breaks: &[$($crate::Invariant::$breaks),*],
+            }),+
         ];
-    };
-    (@rule $key:literal [$($breaks:ident),*] $question:literal) => {
-        $crate::BrokenRule {
-            key: $key,
-            question: $question,
-            example: include_str!(concat!("mistakes/", $key, ".yaml")),
-            breaks: &[$($crate::Invariant::$breaks),*],
-        }
     };
 }
 

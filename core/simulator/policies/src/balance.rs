@@ -167,14 +167,14 @@ pub struct Context<'a> {
     /// coordinates.
     pub kilometres: &'a dyn Fn(RegionId, RegionId) -> Option<f64>,
     /// The list that collects the candidates considered; `None` if no explanation is wanted.
-    pub why: Option<&'a mut Vec<DecisionCandidate>>,
+    pub candidates: Option<&'a mut Vec<DecisionCandidate>>,
 }
 
 impl Context<'_> {
     /// Records `node` as a candidate with this `score`. The caller marks the winner.
     #[inline]
     pub fn record_candidate(&mut self, node: NodeId, score: i64) {
-        if let Some(candidates) = &mut self.why {
+        if let Some(candidates) = &mut self.candidates {
             candidates.push(DecisionCandidate::node(node, score));
         }
     }
@@ -182,7 +182,7 @@ impl Context<'_> {
     /// Records the result of a search. `node` is part of a plan with objective `value`, no plan is
     /// better than `bound`, and `proved` is whether the plan is known to be optimal.
     pub fn record_search_result(&mut self, node: NodeId, value: i64, bound: i64, proved: bool) {
-        if let Some(candidates) = &mut self.why {
+        if let Some(candidates) = &mut self.candidates {
             let verdict =
                 if proved { CandidateVerdict::Proved } else { CandidateVerdict::Unproved };
             candidates

@@ -51,7 +51,6 @@ mod drf;
 #[cfg(all(test, not(target_arch = "wasm32")))]
 mod growth;
 
-// `Entrance` and `Left` are the names used by earlier releases.
 #[cfg(test)]
 mod machine_harness;
 #[cfg(test)]
@@ -73,6 +72,8 @@ use switchyard_base::rng::Rng;
 pub struct Item {
     /// The task's ID.
     pub task: TaskId,
+    /// The task's class.
+    pub class: ClassId,
     /// Time of the task's arrival in the system, as opposed to this queue.
     pub arrival: Time,
     /// Time at which the task last entered this queue.
@@ -109,33 +110,18 @@ pub struct Item {
 
 /// The true remaining work of a task, which the simulation may read but a policy may not.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-#[repr(Rust, packed(2))] // Packed so that `class` does not make `Item` larger.
-pub struct RemainingWork {
-    work: Duration,
-    /// The task's class, for policy scripts. It is stored here because [`Item`] is part of the
-    /// released API and cannot gain fields.
-    class: ClassId,
-}
+pub struct RemainingWork(Duration);
 
 impl RemainingWork {
-    /// Creates the remaining work of a task of the first class, to build an [`Item`] in a test.
+    /// Creates the remaining work of an [`Item`].
     pub fn new(left: Duration) -> Self {
-        Self::with_class(left, ClassId(0))
+        Self(left)
     }
 
-    /// Creates the remaining work of a task of `class`.
-    pub fn with_class(work: Duration, class: ClassId) -> Self {
-        Self { work, class }
-    }
-
-    /// Returns the task's class.
-    pub fn class(self) -> ClassId {
-        self.class
-    }
-
+    /// Returns the work. Only the simulation may call this.
     #[doc(hidden)]
     pub fn get(self) -> Duration {
-        self.work
+        self.0
     }
 }
 

@@ -51,6 +51,7 @@ pub fn pod_template(
     })
 }
 
+/// Converts a taint of a scenario to that of the kube-scheduler.
 pub fn kube_taint(taint: &crate::Taint) -> Taint {
     Taint { key: taint.key.clone(), value: taint.value.clone(), effect: effect(taint.effect) }
 }

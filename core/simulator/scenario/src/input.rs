@@ -1,7 +1,5 @@
 //! Inputs: the actions that a user or a script can apply to a run.
 
-#![allow(clippy::disallowed_names, reason = "`way` is a released field")]
-
 mod faults;
 mod load;
 mod prefixed;
@@ -155,7 +153,8 @@ pub enum Input {
         voters: Vec<String>,
         /// Method of the membership change.
         #[serde(default)]
-        way: MembershipMethod,
+        #[serde(rename = "way")]
+        mode: MembershipMethod,
     },
     /// Asks the leader to add the named control node as a learner, which gets the log but has no
     /// vote. The node is created if it does not exist.
@@ -197,7 +196,8 @@ pub enum Input {
         /// Name of the control node.
         node: String,
         /// Read mode; `lease` needs a control plane with `reads: lease`.
-        way: ControlReadMode,
+        #[serde(rename = "way")]
+        mode: ControlReadMode,
     },
     /// Drops a message in flight, given by the number of the event that sent it. On a connection it
     /// is retransmitted later.

@@ -1,8 +1,6 @@
 //! Reading and writing a step of a scenario's script: a map with the time `at` and exactly one
 //! input, which is a fault or an operator's action.
 
-#![allow(clippy::disallowed_names, reason = "`way` is a released field")]
-
 use super::{
     All, Client, ControlReadMode, DirectedLink, Errors, Impair, Input, LoadChange,
     MembershipMethod, NodeSpec, Rollout, Slow, Step, Submit, TimedCondition,
@@ -111,7 +109,7 @@ inputs! {
     slow_disk: SlowDisk { node: String, sync: Duration },
     lying_disk: LyingDisk { node: String, writes: u32 },
     snapshot: Snapshot(String),
-    set_replicas: SetReplicas { voters: Vec<String>, #[serde(default)] way: MembershipMethod },
+    set_replicas: SetReplicas { voters: Vec<String>, #[serde(default, rename = "way")] mode: MembershipMethod },
     split_vote: SplitVote(All),
     align_timers: AlignTimers(All),
     spread_timers: SpreadTimers(All),
@@ -126,7 +124,7 @@ inputs! {
     // These two stop and start all services.
     down: Down(All),
     up: Up(All),
-    read_as: ReadAs { node: String, way: ControlReadMode },
+    read_as: ReadAs { node: String, #[serde(rename = "way")] mode: ControlReadMode },
     // These three act on a message in flight, given by the number of the event that sent it.
     drop: Drop(u64),
     hold: Hold(u64),

@@ -69,7 +69,7 @@ pub use completion_code::{
     is_intact, student_id_in_code, verify, without_student,
 };
 pub use design::{AllowedChange, Design};
-pub use file::{ALLOWED_INPUTS, ExerciseFile, Goal, LocalisedText, SUPPORTED_INPUTS, Test};
+pub use file::{ALLOWED_INPUTS, ExerciseFile, Goal, LocalisedText, Test};
 pub use judge::{GradingState, Judge, TestVerdict};
 pub use level::{Ending, LEVELS, Level};
 pub use seed_run::{SeedResult, SeedRun};
@@ -157,7 +157,7 @@ pub struct Grade {
     pub reached: Vec<Time>,
     /// The index of the first predicate of [`Exercise::never`] that became true, and the time at
     /// which it did.
-    pub broken: Option<(usize, Time)>,
+    pub violation: Option<(usize, Time)>,
     /// Whether each predicate of [`Exercise::end`] holds at the end of the run.
     pub end: Vec<bool>,
     /// The hash of the whole run.
@@ -194,7 +194,7 @@ impl Grade {
     /// Returns whether all goals of `exercise` are met.
     pub fn is_solved(&self, exercise: &Exercise) -> bool {
         self.reached.len() == exercise.reach.len()
-            && self.broken.is_none()
+            && self.violation.is_none()
             && self.end.iter().all(|holds| *holds)
     }
 }
@@ -263,7 +263,7 @@ impl Exercise {
         let mut world = create_world(&scenario).map_err(RuleViolation::Wrong)?;
 
         let mut grade =
-            Grade { reached: Vec::new(), broken: None, end: Vec::new(), fingerprint: 0 };
+            Grade { reached: Vec::new(), violation: None, end: Vec::new(), fingerprint: 0 };
         let mut sink = StepSink::default();
         loop {
             let before = world.next_seq();
@@ -328,10 +328,10 @@ impl Exercise {
         {
             grade.reached.push(world.now());
         }
-        if grade.broken.is_none() {
+        if grade.violation.is_none() {
             let violated =
                 self.never.iter().position(|predicate| predicate.holds(world, categories));
-            grade.broken = violated.map(|index| (index, world.now()));
+            grade.violation = violated.map(|index| (index, world.now()));
         }
     }
 }

@@ -83,7 +83,8 @@ pub struct Report<'a> {
     pub mistake: Option<&'static str>,
     /// The first safety violation.
     #[serde(skip_serializing_if = "Option::is_none")]
-    pub broken: Option<Violation>,
+    #[serde(rename = "broken")]
+    pub violation: Option<Violation>,
     /// The scenario's expectations and their results.
     pub claims: Vec<ExpectationResult>,
 }
@@ -110,7 +111,7 @@ impl<'a> Report<'a> {
             services: &view.services,
             containers: &view.containers,
             mistake: view.protocol.and_then(|protocol| protocol.mistake),
-            broken: view.broken,
+            violation: view.violation,
             claims: check_expectations(scenario, view, facts),
         }
     }

@@ -105,7 +105,7 @@ impl RunLink {
 
     /// Returns the user's inputs in the branch being viewed.
     pub fn inputs(&self) -> &[Step] {
-        self.tree.branches.get(self.tree.present).map_or(&[], |branch| &branch.inputs)
+        self.tree.branches.get(self.tree.current).map_or(&[], |branch| &branch.inputs)
     }
 
     /// Replays the shared session. Also returns where the replay diverged from the run of the

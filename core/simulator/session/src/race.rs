@@ -26,9 +26,8 @@ mod pairs;
 pub(crate) mod unusable_seeds;
 mod metric_row;
 pub(crate) mod goals;
-pub(crate) mod results;
 mod seed_run;
-mod table;
+pub(crate) mod table;
 mod frontier;
 mod load;
 mod curves;
@@ -47,7 +46,7 @@ pub use curves::{
 pub use divergence::{Difference, DivergenceDetector, TaskTransition, WorkerAction};
 pub use estimate::Estimate;
 pub use frontier::{frontier, frontier_without_shortfalls};
-pub use load::{model_load, offered_load, scale_to_load, source_load};
+pub use load::{offered_load, scale_to_load, source_load};
 pub use metric::{BetterDirection, RACE_METRICS, RaceMetric, Unit, mark_best};
 #[doc(hidden)]
 pub use minimum_search::{
@@ -65,7 +64,6 @@ pub use work::{WorkCounts, shortfalls};
 #[doc(hidden)]
 pub use {
     compared_metric::ComparedMetric, goals::Goals, metric_row::MetricRow, percentiles::Percentiles,
-    results::RaceResults,
 };
 
 use seed_run::{SeedOutcome, SeedRun};
@@ -155,7 +153,7 @@ impl Race {
     /// Returns an error if a lane fails, as for [`Race::advance`].
     #[cfg(not(target_arch = "wasm32"))]
     pub fn run_to_end(self, on_progress: &(dyn Fn(f64) + Sync)) -> Result<Table, RaceError> {
-        Ok(self.run_all_seeds(&[], &Goals::default(), false, on_progress)?.table)
+        self.run_all_seeds(&[], &Goals::default(), false, on_progress)
     }
 
     /// Runs the race like [`Race::run_to_end`], and returns all that a report needs: the `goals`,
@@ -168,13 +166,13 @@ impl Race {
         goals: &Goals,
         has_percentiles: bool,
         on_progress: &(dyn Fn(f64) + Sync),
-    ) -> Result<RaceResults, RaceError> {
+    ) -> Result<Table, RaceError> {
         let mut harms = hidden_harm::metrics(&Model::new(&self.lanes[0].scenario));
         harms.retain(|harm| added.iter().all(|metric| metric.key() != harm.key()));
         let metrics = [added, &harms].concat();
         let mut results = self.run_all_seeds(&metrics, goals, has_percentiles, on_progress)?;
 
-        // The released formats for programs get no rows that the user did not ask for.
+        // The formats for programs get no rows that the user did not ask for.
         results.harm_rows = results.rows.split_off(results.rows.len() - harms.len());
         results.harm_rows.retain(MetricRow::is_nonzero);
         for row in &mut results.harm_rows {
@@ -194,7 +192,7 @@ impl Race {
         goals: &Goals,
         has_percentiles: bool,
         on_progress: &(dyn Fn(f64) + Sync),
-    ) -> Result<RaceResults, RaceError> {
+    ) -> Result<Table, RaceError> {
         // Every race measures the standard metrics.
         let extra: Vec<_> = added
             .iter()
@@ -237,8 +235,7 @@ impl Race {
                 lane_goals.push(goals::LaneGoals { runs });
             }
         }
-        let seed_effect = results::SeedEffect::Unknown;
-        Ok(RaceResults { table, rows, harm_rows: Vec::new(), goals: lane_goals, seed_effect })
+        Ok(Table { rows, goals: lane_goals, ..table })
     }
 
     /// Returns the finished fraction of the race, from 0 to 1.

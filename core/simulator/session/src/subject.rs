@@ -5,8 +5,6 @@ use switchyard_consensus::ControlPolicy;
 use switchyard_scenario::model::{Model, SourceModel};
 use switchyard_scenario::{Binding, Input, Scenario};
 
-// `Subject` is the name of `PictureKind` in earlier releases.
-
 /// The topic of a scenario, which determines the picture that visualises it.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 #[non_exhaustive]
@@ -43,12 +41,7 @@ pub enum PictureKind {
 const PACKING_QUEUES: [&str; 4] = ["easy", "conservative", "drf", "max_min"];
 
 impl PictureKind {
-    /// Returns the picture kind for `scenario`, from the first rule that applies.
-    pub fn from_scenario(scenario: &Scenario) -> Self {
-        Self::from_model(&Model::new(scenario))
-    }
-
-    /// Returns the picture kind for a run, whose sources may have their own policies.
+    /// Returns the picture kind for a run, from the first rule that applies.
     #[doc(hidden)]
     pub fn from_model(model: &Model) -> Self {
         let scripted =

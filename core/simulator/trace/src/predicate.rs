@@ -87,7 +87,7 @@ pub(crate) enum Condition {
     Node(Name, NodeState),
     Task(Name, TaskState),
     /// One of the latest events is of this category.
-    On(EventCategories),
+    On(EventCategory),
 }
 
 /// A numeric operand: a constant or a value of the run.
@@ -176,15 +176,8 @@ impl Predicate {
         }
     }
 
-    /// Returns the event category, if the predicate is a single `on` condition and the enum has its
-    /// category. [`Predicate::awaited_events`] covers all categories.
-    pub fn event_category(&self) -> Option<EventCategory> {
-        let awaited = self.awaited_events()?;
-        EventCategory::ALL.into_iter().find(|category| awaited.contains(*category))
-    }
-
     /// Returns the events that make the predicate true, if it is a single `on` condition.
-    pub fn awaited_events(&self) -> Option<EventCategories> {
+    pub fn event_category(&self) -> Option<EventCategory> {
         match self.condition {
             Condition::On(category) => Some(category),
             _ => None,
@@ -222,7 +215,7 @@ impl Condition {
             },
             Self::Node(name, state) => facts.node(&name.text, *state).unwrap_or(false),
             Self::Task(name, state) => facts.task(&name.text, *state).unwrap_or(false),
-            Self::On(category) => latest_events.intersects(*category),
+            Self::On(category) => latest_events.contains(*category),
         }
     }
 }

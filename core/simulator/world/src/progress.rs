@@ -76,8 +76,8 @@ pub struct Progress {
 impl Progress {
     /// Returns whether a task or a change is stuck although no fault explains that.
     pub fn violates_liveness(&self) -> bool {
-        self.unfinished.as_ref().is_some_and(|unfinished| unfinished.broken)
-            || self.stuck_changes.iter().any(|change| change.broken)
+        self.unfinished.as_ref().is_some_and(|unfinished| unfinished.is_violation)
+            || self.stuck_changes.iter().any(|change| change.is_violation)
     }
 }
 
@@ -102,7 +102,8 @@ pub struct UnfinishedWork {
     /// The longest wait that the scenario's timeouts and delays alone can explain.
     pub bound: Duration,
     /// Whether liveness is violated.
-    pub broken: bool,
+    #[serde(rename = "broken")]
+    pub is_violation: bool,
     /// An English sentence that summarises the other fields.
     pub sentence: String,
 }

@@ -141,8 +141,8 @@ fn draw_faults(
             let first = rng.below(controls.len() as u64) as usize;
             let count = controls.len().div_ceil(2).max(1);
             let voters = controls.iter().cycle().skip(first).take(count).cloned().collect();
-            let restore_voters = Input::SetReplicas { voters: controls.to_vec(), way: method };
-            (Input::SetReplicas { voters, way: method }, Some(restore_voters))
+            let restore_voters = Input::SetReplicas { voters: controls.to_vec(), mode: method };
+            (Input::SetReplicas { voters, mode: method }, Some(restore_voters))
         });
         builder.draw("cut", rates.cut, |rng| {
             let (from, to) = pick_two(controls, rng);
@@ -255,7 +255,7 @@ impl FaultScriptBuilder<'_> {
         }
         if self.faults.random.membership > 0.0 {
             let restore_voters =
-                Input::SetReplicas { voters: controls.to_vec(), way: MembershipMethod::Joint };
+                Input::SetReplicas { voters: controls.to_vec(), mode: MembershipMethod::Joint };
             self.steps.push(Step { at, input: restore_voters });
         }
 

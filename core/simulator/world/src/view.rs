@@ -87,7 +87,8 @@ pub struct View {
     /// The directed network links that are cut, as pairs of source and destination.
     pub cuts: Vec<(Site, Site)>,
     /// The first safety violation, if there was one.
-    pub broken: Option<Violation>,
+    #[serde(rename = "broken")]
+    pub violation: Option<Violation>,
     /// The event that reported the first safety violation.
     pub broken_at: Option<Seq>,
     /// The tasks that wait for a node: the central queue, followed by the shared queues of tiers.

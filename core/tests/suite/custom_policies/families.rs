@@ -201,7 +201,10 @@ fn check_exports(scenario: &Scenario) {
     let super::Run { world, trace, fingerprint } = run(scenario);
     let view = world.view();
     let report = Report::new(scenario, &view, &world, fingerprint);
-    assert!(summary::text(scenario, &view, &report).contains(&report.fingerprint));
+    assert!(
+        summary::text(scenario, &view, &report, &Default::default(), &[])
+            .contains(&report.fingerprint)
+    );
 
     let mut out = Vec::new();
     serde_json::to_writer(&mut out, &view).unwrap();

@@ -102,7 +102,7 @@ fn summary_names_the_policy_with_its_parameters() {
     let run = run(&scenario);
     let view = run.world.view();
     let report = Report::new(&scenario, &view, &run.world, run.fingerprint);
-    let text = summary::text(&scenario, &view, &report);
+    let text = summary::text(&scenario, &view, &report, &Default::default(), &[]);
     assert!(text.contains("queue yours (target 2)"), "{text}");
 }
 

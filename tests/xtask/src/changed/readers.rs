@@ -109,7 +109,7 @@ pub const EXTRA_READERS: &[Row] = &[
     (&["static/homework"], &["core/course/questions"]),
     (&["static/teach/answer-types.d.ts"], &["web/programs/module"]),
     (&["static/learn/scenarios"], &["web/view"]),
-    (&["static/styles/tokens.css"], &["core/diagram", "tests/suite/colours.rs"]),
+    (&["static/styles/tokens.css"], &["core/checkers/diagram", "tests/suite/colours.rs"]),
 ];
 
 /// Returns the groups of tests that `table` lists for `path`.

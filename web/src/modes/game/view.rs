@@ -86,7 +86,7 @@ fn narration(scene: &Scene, state: &GameState) -> Html {
 /// Says which goal the run has broken, and when.
 fn broken_goal(scene: &Scene, state: &GameState) -> String {
     let file = state.game.assignment().file();
-    let Some((index, at)) = state.game.grade().broken else { return String::new() };
+    let Some((index, at)) = state.game.grade().violation else { return String::new() };
     let goal = file.never[index].description(scene.ui.lang.tag());
     dated(scene.ui.lang, at, &scene.translate_with(Text::GameLost, &[goal]))
 }

@@ -2,8 +2,8 @@
 
 use super::clock;
 use super::state::{JobTable, SettingField};
+use switchyard_api::jobs::SchedulingMethod;
 use switchyard_api::jobs::table::{self, CellError, Column};
-use switchyard_api::jobs::{Discipline, SchedulingMethod};
 use switchyard_view::text::{Lang, Text};
 
 /// A cell that cannot be read.
@@ -73,12 +73,12 @@ impl JobTable {
         }
 
         let (set, _) = self.job_set();
-        let discipline = self.method.closest_discipline();
+        let discipline = self.method;
         let message = if set.jobs.is_empty() {
             Text::JobsNone
         } else if discipline.applies_to(&set.jobs) {
             return None;
-        } else if discipline == Discipline::Edf {
+        } else if discipline == SchedulingMethod::Edf {
             Text::JobsNeedsDeadlines
         } else if self.method == SchedulingMethod::Multilevel {
             Text::JobsNeedsLevels

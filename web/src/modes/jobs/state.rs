@@ -12,10 +12,7 @@ use switchyard_api::clock::Duration;
 use switchyard_api::jobs::periodic::{Plan, Policy};
 use switchyard_api::jobs::question::{Question, RuleKind};
 use switchyard_api::jobs::table::{self, Column, Grid, Meaning, Row};
-use switchyard_api::jobs::{
-    Discipline, FeedbackLevel, JOBS_MAX, JobSet, SchedulingMethod, SchedulingRules, Settings,
-    practice,
-};
+use switchyard_api::jobs::{FeedbackLevel, JOBS_MAX, JobSet, SchedulingMethod, Settings, practice};
 use switchyard_api::pasting::{Placement, RowLinks, Target};
 use switchyard_api::scenario::{AdmissionOrder, Multiprogramming, Scenario};
 
@@ -106,7 +103,7 @@ impl SettingField {
     /// Returns the text of each field of `settings`, in the order of [`Self::ALL`].
     pub fn texts(settings: &Settings) -> [String; 5] {
         [
-            table::format_micros(settings.rules.quantum.0),
+            table::format_micros(settings.quantum.0),
             FeedbackLevel::format_all(&settings.levels),
             table::format_micros(settings.context_switch.0),
             settings.cpus.to_string(),
@@ -119,9 +116,7 @@ impl SettingField {
         let time = || table::parse_micros(text).map(Duration);
         let count = text.trim().parse::<u32>().ok();
         match self {
-            Self::Quantum => {
-                settings.rules.quantum = time().filter(|quantum| !quantum.is_zero())?
-            }
+            Self::Quantum => settings.quantum = time().filter(|quantum| !quantum.is_zero())?,
             Self::Levels => settings.levels = FeedbackLevel::parse_all(text)?,
             Self::ContextSwitch => settings.context_switch = time()?,
             Self::Cpus => {
@@ -258,8 +253,7 @@ impl JobTable {
     /// Returns a table of five jobs that every discipline schedules differently.
     pub fn example() -> Self {
         let rows = table::split_pasted_rows("P1 0 8 3\nP2 1 4 1\nP3 2 9 4\nP4 3 5 2\nP5 4 2 5");
-        let rules =
-            SchedulingRules { quantum: Duration::from_secs(3), ..SchedulingRules::default() };
+        let rules = Settings { quantum: Duration::from_secs(3), ..Settings::default() };
         Self::new(rows, DEFAULT_METHOD, rules.into())
     }
 
@@ -343,7 +337,7 @@ impl JobTable {
             }
             JobsRequest::ChooseMethod(method) => self.choose_method(method),
             JobsRequest::ChooseRoundRobin(quantum) => {
-                self.method = SchedulingMethod::Basic(Discipline::RoundRobin);
+                self.method = SchedulingMethod::RoundRobin;
                 self.set_field(SettingField::Quantum, quantum);
             }
             JobsRequest::Settle(kind) => {
@@ -352,11 +346,11 @@ impl JobTable {
             JobsRequest::SettlePreemption(preempts) => self.settle_preemption(preempts),
             JobsRequest::Set(field, text) => self.set_field(field, text),
             JobsRequest::ArrivalFirst(first) => {
-                self.settings.rules.arrival_first = first;
+                self.settings.arrival_first = first;
                 self.demands.settle(RuleKind::QuantumEnd);
             }
             JobsRequest::LargerPriorityFirst(first) => {
-                self.settings.rules.larger_first = first;
+                self.settings.larger_first = first;
                 self.demands.settle(RuleKind::PriorityOrder);
             }
             JobsRequest::Admission(order) => self.settings.admission = order,

@@ -24,9 +24,7 @@ use crate::widgets::stylesheet;
 use chart::Axis;
 use metrics::Metric;
 use switchyard_api::jobs::table::{self, format_micros};
-use switchyard_api::jobs::{
-    Discipline, FeedbackLevel, JobSet, SchedulingMethod, SchedulingRules, Settings, Solution,
-};
+use switchyard_api::jobs::{FeedbackLevel, JobSet, SchedulingMethod, Settings, Solution};
 use switchyard_navigation::SiteSection;
 use switchyard_view::numbers::NO_VALUE;
 use switchyard_view::text::{Lang, Text};
@@ -39,39 +37,35 @@ pub fn short_and_full_name(method: SchedulingMethod) -> [Text; 2] {
         SchedulingMethod::Feedback => [Text::JobsMlfq, Text::JobsMlfqLong],
         SchedulingMethod::Multilevel => [Text::JobsMlq, Text::JobsMlqLong],
         SchedulingMethod::Lrtf => [Text::JobsLrtf, Text::JobsLrtfLong],
-        SchedulingMethod::Basic(Discipline::Fcfs) => [Text::JobsFcfs, Text::JobsFcfsLong],
-        SchedulingMethod::Basic(Discipline::Sjf) => [Text::JobsSjf, Text::JobsSjfLong],
-        SchedulingMethod::Basic(Discipline::Srtf) => [Text::JobsSrtf, Text::JobsSrtfLong],
-        SchedulingMethod::Basic(Discipline::RoundRobin) => [Text::JobsRr, Text::JobsRrLong],
-        SchedulingMethod::Basic(Discipline::Priority) => {
-            [Text::JobsByPriority, Text::JobsByPriorityLong]
-        }
-        SchedulingMethod::Basic(Discipline::PreemptivePriority) => {
-            [Text::JobsPreemptive, Text::JobsPreemptiveLong]
-        }
-        SchedulingMethod::Basic(Discipline::Edf) => [Text::JobsEdf, Text::JobsEdfLong],
+        SchedulingMethod::Fcfs => [Text::JobsFcfs, Text::JobsFcfsLong],
+        SchedulingMethod::Sjf => [Text::JobsSjf, Text::JobsSjfLong],
+        SchedulingMethod::Srtf => [Text::JobsSrtf, Text::JobsSrtfLong],
+        SchedulingMethod::RoundRobin => [Text::JobsRr, Text::JobsRrLong],
+        SchedulingMethod::Priority => [Text::JobsByPriority, Text::JobsByPriorityLong],
+        SchedulingMethod::PreemptivePriority => [Text::JobsPreemptive, Text::JobsPreemptiveLong],
+        SchedulingMethod::Edf => [Text::JobsEdf, Text::JobsEdfLong],
     }
 }
 
 /// Returns the subtitle for `method`: the setting that determines its chart, such as the quantum.
 pub fn setting_summary(lang: Lang, method: SchedulingMethod, settings: &Settings) -> String {
-    let rules = &settings.rules;
+    let rules = settings;
     match method {
         SchedulingMethod::Feedback | SchedulingMethod::Multilevel => {
             lang.translate_with(Text::JobsLevelsOf, &[&FeedbackLevel::format_all(&settings.levels)])
         }
-        SchedulingMethod::Basic(Discipline::Sjf | Discipline::Srtf) if settings.next_burst => {
+        SchedulingMethod::Sjf | SchedulingMethod::Srtf if settings.next_burst => {
             lang.translate(Text::JobsByNextBurst).to_owned()
         }
-        SchedulingMethod::Basic(Discipline::RoundRobin) => {
+        SchedulingMethod::RoundRobin => {
             lang.translate_with(Text::JobsQuantumOf, &[&format_micros(rules.quantum.0)])
         }
-        SchedulingMethod::Basic(Discipline::PreemptivePriority) if settings.equals_take_turns => {
-            let [order, quantum] = [Discipline::Priority, Discipline::RoundRobin]
-                .map(|it| setting_summary(lang, SchedulingMethod::Basic(it), settings));
+        SchedulingMethod::PreemptivePriority if settings.equals_take_turns => {
+            let [order, quantum] = [SchedulingMethod::Priority, SchedulingMethod::RoundRobin]
+                .map(|it| setting_summary(lang, it, settings));
             format!("{order}{}{quantum}", lang.pick(", ", "，"))
         }
-        SchedulingMethod::Basic(Discipline::Priority | Discipline::PreemptivePriority) => lang
+        SchedulingMethod::Priority | SchedulingMethod::PreemptivePriority => lang
             .translate(if rules.larger_first {
                 Text::JobsLargerFirst
             } else {
@@ -115,7 +109,7 @@ fn solution_view(scene: &Scene, jobs: &JobTable) -> Html {
     let mut solutions = Vec::new();
     let mut obstacle = jobs.describe_missing_input(lang);
     for method in SchedulingMethod::ALL {
-        if method.closest_discipline().applies_to(&set.jobs) {
+        if method.applies_to(&set.jobs) {
             let solution = solve(&set, method, lang);
             if let Err(reason) = &solution
                 && method == jobs.method
@@ -233,7 +227,9 @@ fn homework_url(lang: Lang, jobs: &JobTable) -> String {
     let rows: String = rows.join("\n").bytes().map(|byte| format!("%{byte:02X}")).collect();
     let page = section_url(SiteSection::Guide, lang, "homework.html");
     let Settings {
-        rules: SchedulingRules { quantum, arrival_first, larger_first },
+        quantum,
+        arrival_first,
+        larger_first,
         next_burst,
         preempted_to_back,
         equals_take_turns,

@@ -19,7 +19,7 @@ pub fn broken_rule_notice(scene: &Scene) -> Html {
 /// resulting safety violation, if any.
 fn notice_line(scene: &Scene, question: &str) -> Html {
     let view = &scene.frame.view;
-    let violation_link = view.broken.zip(view.broken_at).and_then(|(violation, seq)| {
+    let violation_link = view.violation.zip(view.broken_at).and_then(|(violation, seq)| {
         let at = format_time(scene.frame.trace().get(seq)?.at);
         let label = scene.translate_with(Text::ViolatedAt, &[scene.translate(invariant_text(violation.invariant)), &at]);
         Some(html! { <button class="link" data-testid="harm" onclick={scene.command_callback(Command::ExplainEvent(seq))}>{ "✕ " }{ label }</button> })

@@ -6,7 +6,7 @@ use crate::background::{SweepPlan, SweepStatus};
 use crate::state::race::{Race, SweepRequest};
 use crate::state::{Command, Scene, filter_callback};
 use crate::widgets::draft_input::DraftInput;
-use switchyard_api::race::model_load;
+use switchyard_api::race::offered_load;
 use switchyard_view::numbers::{format_percent, format_trimmed};
 use switchyard_view::text::Text;
 use web_sys::HtmlInputElement;
@@ -14,7 +14,7 @@ use yew::{Event, Html, TargetCast, html};
 
 /// Renders the sweep tab from `scene`, the simulation and UI state that components share.
 pub(super) fn sweep(scene: &Scene, race: &Race) -> Html {
-    let scenario_load = model_load(scene.frame.session().model());
+    let scenario_load = offered_load(scene.frame.session().model());
     let problem = match (&scenario_load, race.sweep_plan.loads()) {
         (Err(problem), _) => Some(problem.to_string()),
         (_, Err(message)) => Some(message),

@@ -37,7 +37,7 @@ impl Extras for super::Playground {
     fn headline(&self, scene: &Scene) -> Option<Html> {
         // `control` lists the control nodes, and `broken` is the first safety violation.
         let view = &scene.frame.view;
-        if view.broken.is_some() || scene.frame.replay == Some(ReplayPhase::LeadIn) {
+        if view.violation.is_some() || scene.frame.replay == Some(ReplayPhase::LeadIn) {
             None
         } else if scene.ui.shows_system(&scene.frame) {
             Some(system::headline_bar(scene))

@@ -200,7 +200,7 @@ pub(super) fn joint_change(
         return unavailable(context, Text::ChangesNothing);
     }
     let voters = after.iter().map(|id| context.frame.replica_name(id)).collect();
-    command_if_allowed(context, Input::SetReplicas { voters, way: MembershipMethod::Joint })
+    command_if_allowed(context, Input::SetReplicas { voters, mode: MembershipMethod::Joint })
 }
 
 /// Adds a new control node as a learner.

@@ -96,8 +96,8 @@ fn the_rule_stops_every_solution_and_gives_its_reason() {
         let [_, decision] = describe_difference(&frame, Lang::En, &difference);
         assert!(decision.contains(reason), "level {number}: {decision}");
         assert_eq!(difference.move_index + 1, move_number, "level {number}");
-        let violations: Vec<_> = frame.protocol_frames.iter().map(|it| it.view.broken).collect();
-        assert_eq!(violations, [frame.view.broken, None], "level {number}");
+        let violations: Vec<_> = frame.protocol_frames.iter().map(|it| it.view.violation).collect();
+        assert_eq!(violations, [frame.view.violation, None], "level {number}");
     }
 }
 

@@ -124,7 +124,7 @@ fn recovery_seconds(lane: &Frame) -> f64 {
 pub fn headline(lanes: &[Frame], lang: Lang) -> Option<String> {
     let names = protocol_names(lanes, lang);
     if let Some((name, violation)) =
-        names.iter().zip(lanes).find_map(|(name, lane)| Some((name, lane.view.broken?)))
+        names.iter().zip(lanes).find_map(|(name, lane)| Some((name, lane.view.violation?)))
     {
         return Some(lang.translate_with(
             Text::LaneViolatedSafety,
@@ -169,7 +169,7 @@ pub fn availability_cell(lane: &Frame, lang: Lang) -> Cell {
         is_bad: true,
         ..text_cell(format!("× {}", lang.translate_with(text, &[value])))
     };
-    match (lane.view.broken, unavailable_for(lane)) {
+    match (lane.view.violation, unavailable_for(lane)) {
         (Some(violation), _) => {
             bad(Text::LaneViolation, lang.translate(invariant_text(violation.invariant)))
         }

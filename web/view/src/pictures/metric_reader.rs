@@ -92,7 +92,7 @@ impl MetricReader<'_> {
 /// Returns the outcome of a run that is about the control plane. Safety violations come first.
 pub fn control_plane_outcome(metrics: &MetricReader) -> Vec<Option<Metric>> {
     let view = &metrics.frame.view;
-    let safety_violations = view.control_tally.broken;
+    let safety_violations = view.control_tally.violations;
     vec![
         Some(Metric::count(Text::DisksSafetyViolations, safety_violations)),
         metrics.by_key("disks_down"),

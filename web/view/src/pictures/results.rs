@@ -61,7 +61,7 @@ impl WrittenResults {
 }
 
 fn figure_8(run: &Frame, _: &Frame) -> Option<Wording> {
-    Some(match run.view.control_tally.broken {
+    Some(match run.view.control_tally.violations {
         0 => (Text::ResultOldEntryUncommitted, Vec::new()),
         violations => (Text::ResultOldEntryLost, vec![violations.to_string()]),
     })
@@ -78,7 +78,7 @@ fn duel(run: &Frame, _: &Frame) -> Option<Wording> {
 fn lying_disk(run: &Frame, _: &Frame) -> Option<Wording> {
     let tally = &run.view.tally;
     let lost = tally.arrived.saturating_sub(tally.completed);
-    let text = match (&run.view.broken, lost) {
+    let text = match (&run.view.violation, lost) {
         (None, _) => Text::ResultHonestDisk,
         (Some(_), 0) => Text::ResultLyingDiskLucky,
         (Some(_), _) => Text::ResultLyingDiskLosesTasks,

@@ -62,6 +62,6 @@ impl ProtocolLanes {
 
     /// Returns whether a safety invariant is broken in any lane.
     pub fn has_violation(&self) -> bool {
-        self.lanes.snapshots().iter().any(|lane| lane.view.broken.is_some())
+        self.lanes.snapshots().iter().any(|lane| lane.view.violation.is_some())
     }
 }

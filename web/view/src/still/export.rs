@@ -189,7 +189,7 @@ fn export_data(data: DataExport, session: &Session, at: Time, lang: Lang) -> io:
         DataExport::Metrics => {
             run_in_batches(&mut world, at, &mut (), |_, ()| ());
             let view = world.view();
-            metrics::write_with_layers(&view.metrics.series, &world.layers(), view.now, &mut out)?;
+            metrics::write(&view.metrics.series, &world.layers(), view.now, &mut out)?;
         }
         DataExport::Shiviz => {
             let mut clocks = VectorClockLog::default();

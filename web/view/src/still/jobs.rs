@@ -11,8 +11,7 @@ use crate::text::{Lang, Text};
 use switchyard_api::clock::Time;
 use switchyard_api::jobs::table::format_micros;
 use switchyard_api::jobs::{
-    Discipline, FeedbackLevel, GanttBar, JOBS_MAX, JobSet, Schedule, SchedulingMethod,
-    SchedulingRules,
+    FeedbackLevel, GanttBar, JOBS_MAX, JobSet, Schedule, SchedulingMethod, Settings,
 };
 use switchyard_diagram::svg::{Area, Colour, Element, Style, SvgBuilder, TextStyle, svg_number};
 
@@ -48,7 +47,7 @@ impl TableOfJobs {
         if JobSet::is_table_run(&scenario) {
             scenario.summary.clear();
         }
-        let (set, method) = JobSet::from_scenario(&scenario, SchedulingRules::default().into())?;
+        let (set, method) = JobSet::from_scenario(&scenario, Settings::default())?;
         Some(Self { set, method })
     }
 
@@ -92,9 +91,8 @@ impl TableOfJobs {
 
     fn quantum(&self) -> Option<String> {
         let settings = &self.set.settings;
-        let has_turns = self.method == SchedulingMethod::Basic(Discipline::RoundRobin)
-            || settings.equals_take_turns;
-        has_turns.then(|| format_micros(settings.rules.quantum.0))
+        let has_turns = self.method == SchedulingMethod::RoundRobin || settings.equals_take_turns;
+        has_turns.then(|| format_micros(settings.quantum.0))
     }
 }
 
@@ -247,14 +245,14 @@ mod tests {
     use switchyard_api::jobs::table::{parse_jobs_with_io, split_pasted_rows};
 
     /// Returns the texts that the figure of four jobs shows, with a `|` on both sides of each.
-    fn texts(method: Discipline, kind: FigureKind, at: Time) -> String {
+    fn texts(method: SchedulingMethod, kind: FigureKind, at: Time) -> String {
         let rows = split_pasted_rows("Editor 0 7\nCompiler 1 4\nBackup 3 9\nShell 6 2");
         let (parsed, io) = parse_jobs_with_io(&rows);
         let jobs = parsed.jobs.into_iter().map(|(_, job)| job).collect();
-        let rules = SchedulingRules { quantum: Duration::from_secs(3), ..Default::default() };
+        let rules = Settings { quantum: Duration::from_secs(3), ..Default::default() };
         let set = JobSet { jobs, io, settings: rules.into() };
 
-        let mut player = Player::new(set.scenario(SchedulingMethod::Basic(method))).unwrap();
+        let mut player = Player::new(set.scenario(method)).unwrap();
         let svg = still::draw(&mut player, at, &FigureOptions { kind, ..Default::default() });
         let texts = svg.split("</text>").map(|part| part.rsplit('>').next().unwrap());
         format!("|{}", texts.collect::<Vec<_>>().join("|"))
@@ -262,7 +260,7 @@ mod tests {
 
     #[test]
     fn the_chart_names_the_policy_and_every_bar_and_time() {
-        let texts = texts(Discipline::RoundRobin, FigureKind::Gantt, Time::NEVER);
+        let texts = texts(SchedulingMethod::RoundRobin, FigureKind::Gantt, Time::NEVER);
         for expected in [
             "|Round robin (RR) · quantum 3|",
             "|Editor|Compiler|Backup|Editor|Shell|Compiler|Backup|Editor|Backup|",
@@ -276,7 +274,7 @@ mod tests {
 
     #[test]
     fn the_chart_shows_nothing_after_its_time() {
-        let texts = texts(Discipline::Srtf, FigureKind::Gantt, Time(5_500_000));
+        let texts = texts(SchedulingMethod::Srtf, FigureKind::Gantt, Time(5_500_000));
         assert!(texts.contains("|0|1|5|Job|"), "{texts}");
         assert!(
             texts.contains("|Editor|0|7|Compiler|1|4|5|4|0|Backup|3|9|Shell|6|2|Average|Short")
@@ -286,7 +284,7 @@ mod tests {
     #[test]
     fn every_figure_names_the_policy_and_no_other() {
         for kind in FigureKind::ALL {
-            let texts = texts(Discipline::Srtf, kind, Time::NEVER);
+            let texts = texts(SchedulingMethod::Srtf, kind, Time::NEVER);
             assert!(texts.contains("|Shortest remaining time first (SRTF) · "), "{texts}");
             assert!(!texts.contains("Round robin"), "{texts}");
         }
@@ -294,7 +292,7 @@ mod tests {
 
     #[test]
     fn the_picture_gives_every_completion_its_time() {
-        let texts = texts(Discipline::RoundRobin, FigureKind::TopicPicture, Time::NEVER);
+        let texts = texts(SchedulingMethod::RoundRobin, FigureKind::TopicPicture, Time::NEVER);
         for label in ["|✓ 19 s|", "|✓ done at 15 s|", "|✓ 22 s|", "|✓ done at 14 s|"] {
             assert!(texts.contains(label), "{label} is not in {texts}");
         }

@@ -163,7 +163,7 @@ impl Recording {
             if event.at <= start || event.at < waiting_since || event.at > now {
                 continue;
             }
-            for category in EventCategory::ALL.into_iter().filter(|it| it.matches(event)) {
+            for category in EventCategory::LANDMARKS.into_iter().filter(|it| it.matches(event)) {
                 if self.triggers.iter().all(|(known, _)| *known != Some(category)) {
                     self.triggers.insert(0, (Some(category), now.since(event.at)));
                 }

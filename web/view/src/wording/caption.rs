@@ -41,7 +41,7 @@ pub fn caption(frame: &Frame, lang: Lang) -> StageCaption {
     } else {
         worker_caption(frame, lang)
     };
-    let is_safety_violated = frame.view.broken.is_some();
+    let is_safety_violated = frame.view.violation.is_some();
     if is_safety_violated { with_violation(frame, lang, caption) } else { caption }
 }
 
@@ -119,7 +119,7 @@ fn rejoin_caption(frame: &Frame, lang: Lang) -> Option<StageCaption> {
     let leader = frame.effective_leader().filter(|leader| leader.details.is_none())?;
     let term = leader.replica.current_term;
     // A later term deposes the leader instead, and a violation voids Raft's guarantees.
-    if view.control_tally.term > term.0 || view.broken.is_some() {
+    if view.control_tally.term > term.0 || view.violation.is_some() {
         return None;
     }
     let mut peers = leader.replica.peers.iter().filter_map(|peer| frame.replica(peer.id));

@@ -38,13 +38,13 @@ pub fn end_caption(frame: &Frame, lang: Lang) -> StageCaption {
     }
     if let Some(stuck) = stuck {
         sentences.push(unfinished_sentence(lang, &stuck));
-        if stuck.broken {
+        if stuck.is_violation {
             sentences.push(lang.translate(Text::LivenessViolated).to_owned());
         }
     }
     for change in &stuck_changes {
         sentences.push(stuck_change_sentence(lang, change));
-        if change.broken {
+        if change.is_violation {
             sentences.push(lang.translate(Text::LivenessViolated).to_owned());
         }
     }

@@ -56,7 +56,7 @@ pub fn describe_rejection(lang: Lang, reason: &Reason) -> String {
                 &[resource, &amount(*requested), &amount(*free), &amount(*allocatable)],
             ),
         Reason::NoTopology { key } => lang.translate_with(Text::ReasonNoTopology, &[key]),
-        Reason::Skew { domain, count, own: added, least: min_count, max_skew, .. } => {
+        Reason::Skew { domain, count, incoming: added, minimum: min_count, max_skew, .. } => {
             let numbers =
                 [count + added, *min_count, i64::from(*max_skew)].map(|number| number.to_string());
             lang.translate_with(Text::ReasonSkew, &[domain, &numbers[0], &numbers[1], &numbers[2]])

@@ -6,7 +6,7 @@ use crate::frame::Frame;
 use crate::game::Difference;
 use crate::text::{Lang, Text};
 use switchyard_api::consensus::raft::{VoteRule, Why};
-use switchyard_api::predicate::EventCategories;
+use switchyard_api::predicate::{EventCategories, EventCategory};
 use switchyard_api::scenario::Input;
 use switchyard_api::trace::{Event, EventKind, Site};
 
@@ -100,7 +100,7 @@ fn describe_refused_vote(frame: &Frame, lang: Lang, event: &Event) -> Option<Str
 pub fn erased_entries(frame: &Frame, lang: Lang) -> Option<String> {
     let trace = frame.trace();
     let erases =
-        |event: &&Event| EventCategories::from_event(event).intersects(EventCategories::OVERWRITE);
+        |event: &&Event| EventCategories::from_event(event).contains(EventCategory::Overwrite);
     let event = trace.until(frame.view.next).rev().find(erases)?;
     Some(super::past::dated_event(frame, lang, event))
 }

@@ -164,7 +164,7 @@ fn describe_outcome(frame: &Frame, lang: Lang) -> String {
         Text::OutcomeLeads
     } else if is_first_leader {
         return describe_leadership(frame, lang);
-    } else if view.tally.arrived == 0 || view.tally.rejected > 0 || view.broken.is_some() {
+    } else if view.tally.arrived == 0 || view.tally.rejected > 0 || view.violation.is_some() {
         Text::HeadlineNewLeader
     } else {
         Text::HeadlineNewLeaderNoLoss
@@ -210,7 +210,7 @@ fn is_settled(view: &View, leader: &ControlView) -> bool {
     };
     let mut running = view.control.iter().filter(|node| is_participating(node));
     leader.serving
-        && view.broken.is_none()
+        && view.violation.is_none()
         && view.tally.rejected == 0
         && running.all(|node| !node.disk_full && (node.id == leader.id || follows(node)))
 }

@@ -91,7 +91,7 @@ mod tests {
             player.advance(Duration::from_millis(20), || false);
         }
         let frame = player.frame();
-        let violation = frame.view.broken.expect("the run stopped at a violation");
+        let violation = frame.view.violation.expect("the run stopped at a violation");
         assert_eq!(violation.invariant, Invariant::LeaderCompleteness);
         let description = describe_violation(&frame, Lang::En, &violation);
         let name = frame.replica_name(violation.replica);

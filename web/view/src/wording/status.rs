@@ -168,7 +168,7 @@ pub(super) fn describe_worker_status(view: &View, lang: Lang) -> Option<String> 
 /// Describes the violated safety property and how it was violated, or returns `None` if there is no
 /// violation.
 pub fn describe_current_violation(frame: &Frame, lang: Lang) -> Option<String> {
-    let violation = frame.view.broken.as_ref()?;
+    let violation = frame.view.violation.as_ref()?;
     let property =
         Vocabulary::from_view(&frame.view, lang).translate(invariant_text(violation.invariant));
     Some(lang.translate_with(

@@ -69,9 +69,6 @@ impl Replicas {
             storage: storage.clone(),
         };
         let mut replica = Replica::start(boot, &mut out);
-        if let Some(injected_bug) = self.mistake {
-            replica.break_rule(injected_bug);
-        }
 
         let status = replica.status();
         let register = Register::default();

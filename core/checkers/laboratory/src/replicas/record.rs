@@ -74,17 +74,17 @@ pub(crate) fn record_steps(
                 at,
                 text: guarantee.violation_verdict(Some(&replica_name(id))),
             };
-            recorder.recording.broken =
+            recorder.recording.violated =
                 (guarantee != Guarantee::Linearizability).then_some(violation);
             break;
         }
 
         // The replicas' logs disagree only once they have learned both values, which may be never.
-        if recorder.recording.broken.is_none()
+        if recorder.recording.violated.is_none()
             && let Some(text) = recorder.ballots.describe_disagreement()
         {
             let promise = Guarantee::Log(Invariant::StateMachineSafety).key();
-            recorder.recording.broken = Some(ViolatedProperty { promise, at, text });
+            recorder.recording.violated = Some(ViolatedProperty { promise, at, text });
         }
     }
     recorder.finish(&replicas)
@@ -226,7 +226,7 @@ impl<'a> Recorder<'a> {
 
     /// Adds a labelled event to the timeline of replica `id`.
     fn mark(&mut self, id: ReplicaId, text: Text, severity: Severity) {
-        self.recording.marks.push(Mark { lane: id.index(), at: self.at, text, tone: severity });
+        self.recording.marks.push(Mark { lane: id.index(), at: self.at, text, severity: severity });
         self.recording.causes.push(self.cause);
     }
 
@@ -293,7 +293,7 @@ impl<'a> Recorder<'a> {
     fn finish(mut self, replicas: &Replicas) -> Recording {
         self.record_final_state(replicas);
         let violation = replicas.violation.map(|(guarantee, _)| guarantee);
-        if violation.is_some() || self.recording.broken.is_some() {
+        if violation.is_some() || self.recording.violated.is_some() {
             self.recording.facts.extend(violation_causes(self.control, violation));
         }
 

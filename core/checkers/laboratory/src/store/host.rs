@@ -108,11 +108,6 @@ impl Sim<'_> {
             StartupConfig { id, params, membership, storage: storage.clone() },
             &mut out,
         );
-        if let Some(injected_bug) =
-            self.store.control.as_ref().and_then(|control| control.injected_bug())
-        {
-            replica.break_rule(injected_bug);
-        }
         let node = self.node_mut(participant);
         node.replica = Some(replica);
         node.storage = storage;

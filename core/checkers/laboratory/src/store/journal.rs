@@ -150,7 +150,7 @@ impl Sim<'_> {
                 lane: participant,
                 at: self.now.0 as i64,
                 text: label(),
-                tone: severity,
+                severity: severity,
             });
         }
     }
@@ -172,7 +172,7 @@ impl Sim<'_> {
                 from,
                 to,
                 text: label(),
-                tone: severity,
+                severity: severity,
             });
         }
     }
@@ -249,7 +249,7 @@ impl Sim<'_> {
             let name = &self.participant_names[mark.lane];
             let Text { en, zh } = &mark.text;
             // A mark's `tone` is its severity.
-            (mark.at, mark.tone, text!("{name} {en}", "{name} {zh}"))
+            (mark.at, mark.severity, text!("{name} {en}", "{name} {zh}"))
         });
         let mut events: Vec<_> = marks.chain(answers).chain(calls).collect();
         events.order_by_key(|(at, ..)| *at);

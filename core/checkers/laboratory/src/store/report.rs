@@ -59,7 +59,7 @@ impl Sim<'_> {
             spans,
             history,
             question: consistency_check,
-            broken: violation,
+            violated: violation,
             facts,
         }
     }

@@ -2,7 +2,6 @@
 //!
 //! A recipe is a coordination pattern, such as a lock, that each client runs for several rounds.
 
-use super::raw_recipe::RawRecipe;
 use serde::{Deserialize, Serialize};
 use std::collections::BTreeMap;
 use switchyard_base::clock::Duration;
@@ -107,25 +106,46 @@ pub enum ConflictResolution {
 
 /// A program that every client runs against the store.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
-#[serde(from = "RawRecipe", into = "RawRecipe")]
+#[serde(default, deny_unknown_fields)]
 pub struct Recipe {
     /// The coordination primitive to implement.
     pub kind: RecipeKind,
     /// The data model to use.
+    #[serde(skip_serializing_if = "is_default")]
     pub style: DataModel,
     /// The number of times that each client runs the recipe.
+    #[serde(skip_serializing_if = "equals_number::<1>")]
     pub rounds: u32,
     /// The lifetime of a lease or a session without renewal.
+    #[serde(skip_serializing_if = "equals_millis::<600>")]
     pub ttl: Duration,
     /// The time for which a client holds the lock, the leadership or the permit.
+    #[serde(skip_serializing_if = "equals_millis::<100>")]
     pub hold: Duration,
     /// The number of clients that a semaphore admits.
+    #[serde(skip_serializing_if = "equals_number::<2>")]
     pub permits: u32,
     /// Whether the resource that a lock protects refuses a token below the highest that it has
     /// seen.
+    #[serde(skip_serializing_if = "is_true")]
     pub fencing: bool,
     /// Whether a leader or permit holder stops once its lease may have expired by its own clock.
+    #[serde(skip_serializing_if = "is_true")]
     pub step_down: bool,
+    /// The bug that is injected, which only a lock may have.
+    #[serde(skip_serializing_if = "is_default")]
+    pub mistake: RecipeMistake,
+}
+
+/// A bug that a recipe has on purpose.
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
+#[serde(rename_all = "snake_case")]
+pub enum RecipeMistake {
+    /// The recipe is correct.
+    #[default]
+    None,
+    /// A client releases the lock without checking that it is still the holder.
+    ReleaseAny,
 }
 
 /// The coordination primitive that a recipe implements.
@@ -191,6 +211,13 @@ impl Default for OperationMix {
     }
 }
 
+impl Recipe {
+    /// Returns whether a client releases the lock without checking that it is still the holder.
+    pub fn releases_without_owner_check(&self) -> bool {
+        self.mistake == RecipeMistake::ReleaseAny
+    }
+}
+
 impl Default for Recipe {
     fn default() -> Self {
         let [ttl, hold] = [600, 100].map(Duration::from_millis);
@@ -203,6 +230,7 @@ impl Default for Recipe {
             permits: 2,
             fencing: true,
             step_down: true,
+            mistake: RecipeMistake::None,
         }
     }
 }
@@ -233,4 +261,8 @@ fn is_one_key(keys: &Keys) -> bool {
 
 fn is_default_think(think: &Distribution) -> bool {
     *think == DEFAULT_THINK_TIME
+}
+
+fn is_true(flag: &bool) -> bool {
+    *flag
 }

@@ -48,7 +48,7 @@ pub(super) fn compare_defences(threat: &ThreatScenario, seed: u64) -> Recording 
             "事件过多，运行在 {end} 提前结束。"
         ));
     }
-    Recording { broken: sim.checker.violations.into_values().next(), facts, ..sim.recording }
+    Recording { violated: sim.checker.violations.into_values().next(), facts, ..sim.recording }
 }
 
 impl AttackSimulation<'_> {

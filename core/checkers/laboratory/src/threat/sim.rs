@@ -255,7 +255,13 @@ impl<'a> AttackSimulation<'a> {
         let client = self.participant_name(command.client);
         let text = text!("t{task} of {client}", "{client} 的 t{task}");
         let severity = if is_legitimate { Severity::Good } else { Severity::Fault };
-        self.recording.spans.push(Span { lane: worker, from: at, to: at, text, tone: severity });
+        self.recording.spans.push(Span {
+            lane: worker,
+            from: at,
+            to: at,
+            text,
+            severity: severity,
+        });
         self.checker.settled_commands.push(command.clone());
 
         if is_replayed && self.checker.started_tasks.contains(&task) {
@@ -311,7 +317,7 @@ impl<'a> AttackSimulation<'a> {
             lane: participant,
             at: self.now as i64,
             text,
-            tone: severity,
+            severity: severity,
         });
     }
 

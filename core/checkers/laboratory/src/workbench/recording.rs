@@ -92,7 +92,7 @@ impl Run {
         }
         recording.marks.sort_by_key(|mark| mark.at);
 
-        recording.broken =
+        recording.violated =
             reason.filter(|reason| reason.holds == Holds::No).map(|reason| ViolatedProperty {
                 // The key of the violated property.
                 promise: "workload",
@@ -129,7 +129,7 @@ impl Run {
         };
         let participant =
             self.test.nodes.iter().position(|name| *name == call.node).unwrap_or_default();
-        Mark { lane: participant, at: (call.time / 1_000) as i64, text, tone: severity }
+        Mark { lane: participant, at: (call.time / 1_000) as i64, text, severity: severity }
     }
 
     fn draw_fault(&self, effect: &FaultEffect, time: &Range<Time>, recording: &mut Recording) {
@@ -137,7 +137,13 @@ impl Run {
         let from = time.start.0 as i64;
         let to = time.end.min(self.ended_at).0 as i64;
         let mut span = |participant, text| {
-            recording.spans.push(Span { lane: participant, from, to, text, tone: Severity::Fault })
+            recording.spans.push(Span {
+                lane: participant,
+                from,
+                to,
+                text,
+                severity: Severity::Fault,
+            })
         };
 
         match effect {

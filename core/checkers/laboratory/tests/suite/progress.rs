@@ -31,5 +31,5 @@ fn summary_text(text: &str) -> String {
     let view = world.view();
     // The fingerprint (a hash of the run's events) does not matter here.
     let report = Report::new(&scenario, &view, &world, Fingerprint::default());
-    summary::text_with_progress(&scenario, &view, &report, &world.progress())
+    summary::text(&scenario, &view, &report, &world.progress(), &[])
 }

@@ -112,6 +112,7 @@ fn client(index: usize, stride: i64) -> Item {
         done: Duration::ZERO,
         // The true remaining work, whereas `remaining` is a prediction.
         left: RemainingWork::new(Duration::LONGEST),
+        class: switchyard_base::ids::ClassId(0),
         priority: 0,
         deadline: Time::NEVER,
         weight: (STRIDE_NUMERATOR / stride) as u32,

@@ -47,7 +47,7 @@ impl Harness {
             distance: &|_, _| Duration::ZERO,
             kilometres: &|_, _| None,
             // No explanation of the choice is collected.
-            why: None,
+            candidates: None,
         };
         self.balancer.pick(&mut cx, &request, nodes).unwrap().index()
     }

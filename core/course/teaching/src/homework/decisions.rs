@@ -4,7 +4,7 @@
 //! solution, and show where a tie had to be broken. They ignore I/O, context switches, further CPUs
 //! and the limit on memory; with those, the decisions are not printed and only estimate the ties.
 
-use crate::jobs::{Discipline, Job, Schedule, SchedulingMethod, SchedulingRules};
+use crate::jobs::{Job, Schedule, SchedulingMethod, Settings};
 use switchyard_base::clock::Time;
 
 /// A scheduling decision: a time at which several jobs are ready, and the job that was chosen.
@@ -57,14 +57,12 @@ impl SchedulingMethod {
                 numerator: at.since(job.arrival).0 + job.burst.0,
                 denominator: job.burst.0,
             },
-            Self::Feedback
-            | Self::Multilevel
-            | Self::Basic(Discipline::Fcfs | Discipline::RoundRobin) => integer(job.arrival.0),
-            Self::Lrtf | Self::Basic(Discipline::Sjf | Discipline::Srtf) => {
-                integer(job.burst.0 - run)
+            Self::Feedback | Self::Multilevel | Self::Fcfs | Self::RoundRobin => {
+                integer(job.arrival.0)
             }
-            Self::Basic(Discipline::Edf) => integer(job.deadline.unwrap_or(Time::NEVER).0),
-            Self::Basic(_) => integer(
+            Self::Lrtf | Self::Sjf | Self::Srtf => integer(job.burst.0 - run),
+            Self::Edf => integer(job.deadline.unwrap_or(Time::NEVER).0),
+            Self::Priority | Self::PreemptivePriority => integer(
                 job.priority.map_or(u64::MAX, |priority| u64::from(priority.cast_unsigned())),
             ),
         }
@@ -73,16 +71,11 @@ impl SchedulingMethod {
     /// Returns the number of decisions that need a tie-breaking rule. In round robin, a tie is an
     /// arrival just as a quantum ends. Ties are not counted in queues with levels, nor under LRTF,
     /// which always ends in them.
-    pub(super) fn tie_count(
-        self,
-        jobs: &[Job],
-        rules: SchedulingRules,
-        schedule: &Schedule,
-    ) -> usize {
+    pub(super) fn tie_count(self, jobs: &[Job], rules: &Settings, schedule: &Schedule) -> usize {
         if matches!(self, Self::Feedback | Self::Multilevel | Self::Lrtf) {
             return 0;
         }
-        if self != Self::Basic(Discipline::RoundRobin) {
+        if self != Self::RoundRobin {
             return self.decisions(jobs, schedule).iter().filter(|choice| choice.is_tie()).count();
         }
         let ends_a_quantum = |at: Time| {

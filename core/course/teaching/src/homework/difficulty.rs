@@ -11,7 +11,7 @@
 //! The allowed ranges of the numbers are defined in `variant_search.rs`.
 
 use super::BARS_MAX;
-use crate::jobs::{Discipline, GanttBar, JobSet, SchedulingMethod, Solution};
+use crate::jobs::{GanttBar, JobSet, SchedulingMethod, Solution};
 
 /// The difficulty of a table under some policies.
 #[derive(Clone, Debug)]
@@ -74,7 +74,7 @@ impl Difficulty {
 impl PolicyDifficulty {
     fn new(method: SchedulingMethod, set: &JobSet) -> Option<Self> {
         let jobs = &set.jobs;
-        let rules = set.settings.rules;
+        let rules = &set.settings;
         let solution =
             set.solve(method).ok()?.filter(|solution| solution.schedule.bars.len() <= BARS_MAX)?;
         let schedule = &solution.schedule;
@@ -89,7 +89,7 @@ impl PolicyDifficulty {
             bars: schedule.bars.len(),
             gaps: schedule.bars.windows(2).filter(is_idle).count(),
             overtakes: (0..jobs.len()).any(|a| (0..jobs.len()).any(|b| overtakes(a, b))),
-            missed_deadlines: if method == SchedulingMethod::Basic(Discipline::Edf) {
+            missed_deadlines: if method == SchedulingMethod::Edf {
                 (0..jobs.len()).filter(is_late).count()
             } else {
                 0

@@ -133,8 +133,7 @@ impl HomeworkOptions {
         jobs: &[Job],
     ) -> Result<(), String> {
         // A method needs the same table columns as the basic queue discipline closest to it.
-        let Some(method) = methods.iter().find(|it| !it.closest_discipline().applies_to(jobs))
-        else {
+        let Some(method) = methods.iter().find(|it| !it.applies_to(jobs)) else {
             return Ok(());
         };
         let column = if method.has_priorities() { Column::Priority } else { Column::Deadline };

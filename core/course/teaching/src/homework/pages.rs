@@ -5,9 +5,7 @@ use super::decisions::{Fraction, SchedulingDecision};
 use super::rules::{conventions, formulas, instructions, io_rules};
 use super::{Homework, Sheet, variant_search};
 use crate::jobs::table::{Column, format_micros, job_set_rows};
-use crate::jobs::{
-    Discipline, GanttBar, Job, JobSet, JobTimes, Schedule, SchedulingMethod, Solution,
-};
+use crate::jobs::{GanttBar, Job, JobSet, JobTimes, Schedule, SchedulingMethod, Solution};
 use crate::markup::{Lang, Markup, element, table, table_row, text_element};
 use switchyard_base::clock::{Duration, Time};
 
@@ -216,7 +214,7 @@ fn decision_list(
 ) -> Option<Markup> {
     let label = match method {
         SchedulingMethod::Hrrn => lang.pick("response ratios", "响应比"),
-        SchedulingMethod::Basic(Discipline::Srtf) => lang.pick("remaining times", "剩余时间"),
+        SchedulingMethod::Srtf => lang.pick("remaining times", "剩余时间"),
         _ => return None,
     };
 

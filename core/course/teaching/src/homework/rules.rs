@@ -1,7 +1,7 @@
 //! The sentences with which a sheet states its task, its machine and the rules of each policy.
 
 use crate::jobs::table::format_micros;
-use crate::jobs::{Discipline, FeedbackLevel, JobSet, SchedulingMethod, Settings};
+use crate::jobs::{FeedbackLevel, JobSet, SchedulingMethod, Settings};
 use crate::markup::Lang;
 
 pub fn instructions(lang: Lang, set: &JobSet) -> String {
@@ -61,10 +61,10 @@ pub fn conventions(lang: Lang, method: SchedulingMethod, set: &JobSet) -> Option
     let settings = &set.settings;
     let space = lang.pick(" ", "");
     Some(match method {
-        SchedulingMethod::Basic(Discipline::RoundRobin) => {
-            let quantum = format_micros(settings.rules.quantum.0);
+        SchedulingMethod::RoundRobin => {
+            let quantum = format_micros(settings.quantum.0);
             lang.pick(format!("Quantum {quantum}. "), format!("时间片为 {quantum}。"))
-                + &arrival_rule(lang, settings.rules.arrival_first)
+                + &arrival_rule(lang, settings.arrival_first)
         }
         SchedulingMethod::Feedback => {
             let movement =
@@ -84,8 +84,8 @@ pub fn conventions(lang: Lang, method: SchedulingMethod, set: &JobSet) -> Option
             );
             let mut rules = level_rules(lang, settings, movement)
                 + space
-                + &arrival_rule(lang, settings.rules.arrival_first);
-            if settings.admits_by_priority() && settings.rules.larger_first {
+                + &arrival_rule(lang, settings.arrival_first);
+            if settings.admits_by_priority() && settings.larger_first {
                 rules += lang.pick(
                     " Under this policy, the smaller number also enters memory first.",
                     "在这种算法下，调入内存时也是数值小者优先。",
@@ -103,9 +103,7 @@ pub fn conventions(lang: Lang, method: SchedulingMethod, set: &JobSet) -> Option
                 format!("每过{chinese}重新选择一次。剩余时间相同时，正在运行的作业并不优先。"),
             )
         }
-        SchedulingMethod::Basic(Discipline::PreemptivePriority)
-            if has_queue_per_priority(settings) =>
-        {
+        SchedulingMethod::PreemptivePriority if has_queue_per_priority(settings) => {
             let turns = turn_rules(lang, settings);
             let preempted = match (settings.preempted_to_back, settings.equals_take_turns) {
                 (true, false) => lang.pick(
@@ -133,7 +131,7 @@ pub fn conventions(lang: Lang, method: SchedulingMethod, set: &JobSet) -> Option
             sentences.join(space)
         }
         _ if method.has_priorities() => priority_rule(lang, settings).to_owned(),
-        SchedulingMethod::Basic(Discipline::Sjf | Discipline::Srtf) if settings.next_burst => lang
+        SchedulingMethod::Sjf | SchedulingMethod::Srtf if settings.next_burst => lang
             .pick("Jobs are compared by their next CPU burst.", "按下一段 CPU 时间比较作业的长短。")
             .to_owned(),
         _ => return None,
@@ -154,7 +152,7 @@ pub fn io_rules(lang: Lang, method: SchedulingMethod, settings: &Settings) -> Op
         "A job whose I/O ends as a quantum ends queues after the preempted job.",
         "时间片用完时恰好做完 I/O 的作业，排在被中断的作业之后。",
     );
-    let at_quantum = if settings.rules.arrival_first { before_preempted } else { after_preempted };
+    let at_quantum = if settings.arrival_first { before_preempted } else { after_preempted };
     let remaining = lang.pick(
         "The remaining time is the CPU time that is left in all of a job's bursts.",
         "剩余时间指作业各段 CPU 时间中尚未运行的部分之和。",
@@ -165,15 +163,15 @@ pub fn io_rules(lang: Lang, method: SchedulingMethod, settings: &Settings) -> Op
     );
 
     let sentences = match method {
-        SchedulingMethod::Basic(Discipline::Fcfs) => vec![
+        SchedulingMethod::Fcfs => vec![
             lang.pick("After I/O a job goes to the back of the queue.", "做完 I/O 的作业回到队尾。"),
             together,
         ],
-        SchedulingMethod::Basic(Discipline::Sjf) if !settings.next_burst => vec![lang.pick(
+        SchedulingMethod::Sjf if !settings.next_burst => vec![lang.pick(
             "Jobs are compared by the sum of all their CPU bursts, including those that have run.",
             "按各段 CPU 时间之和比较作业的长短，已经运行过的也计算在内。",
         )],
-        SchedulingMethod::Basic(Discipline::Srtf) if !settings.next_burst => vec![remaining, keeps_cpu],
+        SchedulingMethod::Srtf if !settings.next_burst => vec![remaining, keeps_cpu],
         SchedulingMethod::Lrtf => vec![remaining],
         SchedulingMethod::Hrrn if !settings.io_counts_as_waiting => vec![lang.pick(
             "In the ratio, the length is the sum of all CPU bursts, and time in I/O does not count as waiting.",
@@ -183,7 +181,7 @@ pub fn io_rules(lang: Lang, method: SchedulingMethod, settings: &Settings) -> Op
             "In the ratio, the length is the sum of all CPU bursts, and time in I/O counts as waiting.",
             "计算响应比时，运行时间取各段 CPU 时间之和，I/O 时间计入等待时间。",
         )],
-        SchedulingMethod::Basic(Discipline::RoundRobin) => vec![
+        SchedulingMethod::RoundRobin => vec![
             lang.pick(
                 "After I/O a job goes to the back of the queue, with a fresh quantum.",
                 "做完 I/O 的作业回到队尾，下次得到完整的时间片。",
@@ -191,7 +189,7 @@ pub fn io_rules(lang: Lang, method: SchedulingMethod, settings: &Settings) -> Op
             at_quantum,
             together,
         ],
-        SchedulingMethod::Basic(Discipline::PreemptivePriority) if settings.equals_take_turns => vec![
+        SchedulingMethod::PreemptivePriority if settings.equals_take_turns => vec![
             lang.pick(
                 "After I/O a job goes behind the others of its priority, with a fresh quantum.",
                 "做完 I/O 的作业排在同优先级的作业之后，下次得到完整的时间片。",
@@ -199,10 +197,10 @@ pub fn io_rules(lang: Lang, method: SchedulingMethod, settings: &Settings) -> Op
             before_preempted,
             together,
         ],
-        SchedulingMethod::Basic(Discipline::PreemptivePriority) if settings.preempted_to_back => {
+        SchedulingMethod::PreemptivePriority if settings.preempted_to_back => {
             vec![together]
         }
-        SchedulingMethod::Basic(Discipline::Srtf | Discipline::PreemptivePriority | Discipline::Edf) => vec![keeps_cpu],
+        SchedulingMethod::Srtf | SchedulingMethod::PreemptivePriority | SchedulingMethod::Edf => vec![keeps_cpu],
         SchedulingMethod::Feedback => vec![
             lang.pick(
                 "After I/O a job goes to the back of its level, with the rest of its quantum.",
@@ -247,7 +245,7 @@ fn machine(lang: Lang, settings: &Settings) -> String {
 }
 
 fn priority_rule(lang: Lang, settings: &Settings) -> &'static str {
-    if settings.rules.larger_first {
+    if settings.larger_first {
         lang.pick("The larger number goes first.", "数值大者优先。")
     } else {
         lang.pick("The smaller number goes first.", "数值小者优先。")
@@ -261,7 +259,7 @@ fn has_queue_per_priority(settings: &Settings) -> bool {
 
 /// Describes the turns of jobs of equal priority, if they take any.
 fn turn_rules(lang: Lang, settings: &Settings) -> Option<String> {
-    let quantum = format_micros(settings.rules.quantum.0);
+    let quantum = format_micros(settings.quantum.0);
     let turns = lang.pick(
         format!("Jobs of equal priority take turns, with a quantum of {quantum}. "),
         format!("优先级相同的作业轮流运行，时间片为 {quantum}。"),

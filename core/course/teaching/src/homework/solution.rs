@@ -2,7 +2,7 @@
 
 use super::{HomeworkOptions, answer_json, jobs_json, read_jobs};
 use crate::jobs::question::Question;
-use crate::jobs::{Discipline, JOBS_MAX, STEPS_MAX, SchedulingMethod};
+use crate::jobs::{JOBS_MAX, STEPS_MAX, SchedulingMethod};
 use serde_json::{Value, json};
 use switchyard_base::clock::Duration;
 use switchyard_text::translate;
@@ -24,25 +24,25 @@ impl HomeworkOptions {
         set.settings.next_burst = self.next_burst;
         let mut methods = question.methods.clone();
         if methods.is_empty() {
-            methods.extend(Discipline::ALL.map(SchedulingMethod::Basic));
-            methods.retain(|method| method.closest_discipline().applies_to(&set.jobs));
+            methods.extend(SchedulingMethod::BASIC);
+            methods.retain(|method| method.applies_to(&set.jobs));
         }
         self.check_columns(&methods, &set.jobs)?;
 
         let mut answers = Vec::new();
-        let first_quantum = set.settings.rules.quantum;
+        let first_quantum = set.settings.quantum;
         for method in methods {
             if let Some(conflict) = set.conflict(method, lang) {
                 return Err(conflict.to_owned());
             }
-            let is_round_robin = method == SchedulingMethod::Basic(Discipline::RoundRobin);
+            let is_round_robin = method == SchedulingMethod::RoundRobin;
             let mut quanta: Vec<Duration> = vec![first_quantum];
             if is_round_robin {
                 quanta.extend(question.rules.quanta.iter().skip(1));
             }
 
             for quantum in quanta {
-                set.settings.rules.quantum = quantum;
+                set.settings.quantum = quantum;
                 let solution = set.solve(method).map_err(|problem| problem.to_string())?;
                 let solution = solution.ok_or_else(|| {
                     translate!(

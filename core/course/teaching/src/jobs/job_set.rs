@@ -2,8 +2,7 @@
 
 use super::table::format_micros;
 use super::{
-    Discipline, GanttBar, Job, JobTimes, LOWEST_PRIORITY, STEPS_MAX, Schedule, SchedulingMethod,
-    Settings,
+    GanttBar, Job, JobTimes, LOWEST_PRIORITY, STEPS_MAX, Schedule, SchedulingMethod, Settings,
 };
 use crate::markup::Lang;
 use switchyard_base::clock::{Duration, Time};
@@ -117,7 +116,9 @@ impl JobSet {
                 "With several CPUs, the cost of a context switch would depend on which CPU a job gets. Set it to 0, or use 1 CPU.",
                 "有多个 CPU 时，切换开销取决于作业分到哪个 CPU，答案不唯一。请把切换开销设为 0，或只用 1 个 CPU。",
             ))
-        } else if settings.admits_by_priority() && !Discipline::Priority.applies_to(&self.jobs) {
+        } else if settings.admits_by_priority()
+            && !SchedulingMethod::Priority.applies_to(&self.jobs)
+        {
             Some(lang.pick(
                 "Jobs enter memory by priority, but no job has one.",
                 "作业按优先级调入内存，但表中没有填写优先级。",
@@ -135,10 +136,9 @@ impl JobSet {
     /// Returns a warning if round robin is among `methods`, but its quantum never ends a burst. A
     /// table in another unit than the quantum is the usual cause.
     pub fn quantum_warning(&self, methods: &[SchedulingMethod], lang: Lang) -> Option<String> {
-        let quantum = self.settings.rules.quantum;
+        let quantum = self.settings.quantum;
         let longest = self.jobs.iter().map(|job| job.burst).max()?;
-        if longest > quantum || !methods.contains(&SchedulingMethod::Basic(Discipline::RoundRobin))
-        {
+        if longest > quantum || !methods.contains(&SchedulingMethod::RoundRobin) {
             return None;
         }
         let [quantum, longest] = [quantum, longest].map(|time| format_micros(time.0));
@@ -215,7 +215,7 @@ impl JobSet {
 
     fn signed_priority(&self, priority: i32, method: SchedulingMethod) -> i32 {
         // Level 1 is always the highest.
-        if self.settings.rules.larger_first && method != SchedulingMethod::Multilevel {
+        if self.settings.larger_first && method != SchedulingMethod::Multilevel {
             priority.saturating_neg()
         } else {
             priority

@@ -1,8 +1,8 @@
 //! The CPU scheduling disciplines that operating systems exams ask for, and the settings on which
 //! their questions differ.
 
-use super::table::{self, format_micros, parse_micros};
-use super::{Discipline, SchedulingRules};
+use super::Job;
+use super::table::{format_micros, parse_micros};
 use crate::markup::Lang;
 use std::ops::RangeInclusive;
 use switchyard_base::clock::Duration;
@@ -16,11 +16,23 @@ const LEVELS_MAX: usize = 8;
 /// The maximum length of one value in the view state of a share link.
 const LINK_VALUE_BYTES_MAX: usize = 64;
 
-/// A scheduling method: a [`Discipline`], or one that was added after that enum was released.
+/// A scheduling discipline that textbooks compare.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum SchedulingMethod {
-    /// One of the basic textbook disciplines.
-    Basic(Discipline),
+    /// First come, first served.
+    Fcfs,
+    /// Shortest job first, without preemption.
+    Sjf,
+    /// Shortest remaining time first, the preemptive form of SJF.
+    Srtf,
+    /// Round robin.
+    RoundRobin,
+    /// Priority scheduling without preemption.
+    Priority,
+    /// Priority scheduling in which a higher-priority arrival preempts the running job.
+    PreemptivePriority,
+    /// Earliest deadline first, with preemption.
+    Edf,
     /// Highest response ratio next.
     Hrrn,
     /// A multilevel feedback queue.
@@ -42,11 +54,16 @@ pub enum FeedbackLevel {
     Sjf,
 }
 
-/// The scheduling settings: [`SchedulingRules`], plus those added after that struct was released.
+/// The scheduling parameters and conventions that differ between textbooks and exercises.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Settings {
-    /// The quantum and the ordering conventions.
-    pub rules: SchedulingRules,
+    /// The time slice of round robin.
+    pub quantum: Duration,
+    /// Whether, in round robin, a job that arrives just as a quantum ends queues before the
+    /// preempted job.
+    pub arrival_first: bool,
+    /// Whether the larger priority number goes first.
+    pub larger_first: bool,
     /// The time needed to switch from one job to another.
     pub context_switch: Duration,
     /// Whether SJF and SRTF compare the next CPU burst instead of the whole job.
@@ -68,12 +85,14 @@ pub struct Settings {
     pub admission: AdmissionOrder,
 }
 
-impl From<SchedulingRules> for Settings {
-    fn from(rules: SchedulingRules) -> Self {
+impl Default for Settings {
+    fn default() -> Self {
         let levels =
             [1, 2, 4].map(|quantum| FeedbackLevel::Quantum(Duration::from_secs(quantum))).into();
         Self {
-            rules,
+            quantum: Duration::from_secs(2),
+            arrival_first: true,
+            larger_first: false,
             context_switch: Duration::ZERO,
             next_burst: false,
             io_counts_as_waiting: false,
@@ -129,11 +148,13 @@ impl Settings {
     /// the scenario.
     pub fn to_link_value(&self) -> String {
         let flags = [
+            (!self.arrival_first, ";after"),
+            (self.larger_first, ";larger"),
             (self.next_burst, ";burst"),
             (self.preempted_to_back, ";back"),
             (self.equals_take_turns, ";turns"),
         ];
-        let link_value = table::encode_rules(&self.rules)
+        let link_value = format_micros(self.quantum.0)
             + &flags
                 .iter()
                 .filter(|(is_set, _)| *is_set)
@@ -141,8 +162,7 @@ impl Settings {
                 .collect::<String>();
         let with_levels =
             format!("{link_value};levels={}", FeedbackLevel::format_all(&self.levels));
-        if with_levels.len() > LINK_VALUE_BYTES_MAX || self.levels == Self::from(self.rules).levels
-        {
+        if with_levels.len() > LINK_VALUE_BYTES_MAX || self.levels == Self::default().levels {
             link_value
         } else {
             with_levels
@@ -152,12 +172,16 @@ impl Settings {
     /// Decodes the output of [`Self::to_link_value`]. Unrecognised parts leave the defaults
     /// unchanged.
     pub fn from_link_value(link_value: &str) -> Self {
-        let defaults = Self::from(table::decode_rules(link_value));
+        let defaults = Self::default();
+        let quantum = link_value.split(';').next().and_then(parse_micros).filter(|it| *it > 0);
         let has = |flag| link_value.split(';').any(|part| part == flag);
         let levels = link_value
             .split(';')
             .find_map(|part| FeedbackLevel::parse_all(part.strip_prefix("levels=")?));
         Self {
+            quantum: quantum.map_or(defaults.quantum, Duration),
+            arrival_first: !has("after"),
+            larger_first: has("larger"),
             next_burst: has("burst"),
             preempted_to_back: has("back"),
             equals_take_turns: has("turns"),
@@ -171,21 +195,21 @@ impl Settings {
         let values = queue.keyed_values();
         match queue.key() {
             "round_robin" => {
-                self.rules.quantum = values.duration("quantum");
+                self.quantum = values.duration("quantum");
                 // Whether a job that arrives as a quantum ends is queued before the preempted job.
-                self.rules.arrival_first = values.flag("arrival_first");
+                self.arrival_first = values.flag("arrival_first");
             }
             "sjf" | "srtf" => self.next_burst = values.flag("next_burst"),
             "priority" if values.flag("preemptive") => {
                 self.preempted_to_back = values.flag("preempted_to_back");
                 self.equals_take_turns = !values.duration("quantum").is_zero();
                 if self.equals_take_turns {
-                    self.rules.quantum = values.duration("quantum");
+                    self.quantum = values.duration("quantum");
                 }
             }
             "mlfq" => {
                 if values.flag("fixed_levels") {
-                    self.rules.arrival_first = values.flag("arrivals_ahead");
+                    self.arrival_first = values.flag("arrivals_ahead");
                 }
                 let level = |(quantum, level): (&Duration, usize)| match LevelDiscipline::for_level(
                     level,
@@ -224,7 +248,7 @@ impl Settings {
             ("quantum", Value::Durations(self.levels.iter().map(quantum).collect())),
             ("preempted_to_back", Value::Flag(self.preempted_to_back)),
             ("fixed_levels", Value::Flag(is_fixed)),
-            ("arrivals_ahead", Value::Flag(is_fixed && self.rules.arrival_first)),
+            ("arrivals_ahead", Value::Flag(is_fixed && self.arrival_first)),
             ("fcfs_levels", numbers(FeedbackLevel::Fcfs)),
             ("sjf_levels", numbers(FeedbackLevel::Sjf)),
         ]
@@ -235,23 +259,40 @@ impl SchedulingMethod {
     /// All methods. The order must not change, because the homework generated from a seed depends
     /// on it.
     pub const ALL: [Self; 11] = [
-        Self::Basic(Discipline::Fcfs),
-        Self::Basic(Discipline::Sjf),
-        Self::Basic(Discipline::Srtf),
+        Self::Fcfs,
+        Self::Sjf,
+        Self::Srtf,
         Self::Hrrn,
-        Self::Basic(Discipline::RoundRobin),
-        Self::Basic(Discipline::Priority),
-        Self::Basic(Discipline::PreemptivePriority),
-        Self::Basic(Discipline::Edf),
+        Self::RoundRobin,
+        Self::Priority,
+        Self::PreemptivePriority,
+        Self::Edf,
         Self::Feedback,
         Self::Multilevel,
         Self::Lrtf,
     ];
 
+    /// The methods that every textbook has, in their usual order.
+    pub const BASIC: [Self; 7] = [
+        Self::Fcfs,
+        Self::Sjf,
+        Self::Srtf,
+        Self::RoundRobin,
+        Self::Priority,
+        Self::PreemptivePriority,
+        Self::Edf,
+    ];
+
     /// Returns the method's identifier in links, command-line flags and tests.
     pub fn key(self) -> &'static str {
         match self {
-            Self::Basic(discipline) => discipline.key(),
+            Self::Fcfs => "fcfs",
+            Self::Sjf => "sjf",
+            Self::Srtf => "srtf",
+            Self::RoundRobin => "rr",
+            Self::Priority => "priority",
+            Self::PreemptivePriority => "priority-preemptive",
+            Self::Edf => "edf",
             Self::Hrrn => "hrrn",
             Self::Feedback => "mlfq",
             Self::Lrtf => "lrtf",
@@ -277,13 +318,11 @@ impl SchedulingMethod {
     /// Returns the method's full name for printed sheets.
     pub fn name(self, lang: Lang) -> &'static str {
         match self {
-            Self::Basic(Discipline::Fcfs) => {
-                lang.pick("First come, first served (FCFS)", "先来先服务（FCFS）")
-            }
-            Self::Basic(Discipline::Sjf) => {
+            Self::Fcfs => lang.pick("First come, first served (FCFS)", "先来先服务（FCFS）"),
+            Self::Sjf => {
                 lang.pick("Shortest job first (SJF), not preemptive", "短作业优先（SJF，非抢占）")
             }
-            Self::Basic(Discipline::Srtf) => {
+            Self::Srtf => {
                 lang.pick("Shortest remaining time first (SRTF)", "最短剩余时间优先（SRTF）")
             }
             Self::Feedback => lang.pick("Multilevel feedback queue (MLFQ)", "多级反馈队列（MLFQ）"),
@@ -292,28 +331,20 @@ impl SchedulingMethod {
             }
             Self::Multilevel => lang.pick("Multilevel queue (MLQ)", "多级队列（MLQ）"),
             Self::Hrrn => lang.pick("Highest response ratio next (HRRN)", "高响应比优先（HRRN）"),
-            Self::Basic(Discipline::RoundRobin) => {
-                lang.pick("Round robin (RR)", "时间片轮转（RR）")
-            }
-            Self::Basic(Discipline::Priority) => {
-                lang.pick("Priority, not preemptive", "非抢占式优先级调度")
-            }
-            Self::Basic(Discipline::PreemptivePriority) => {
-                lang.pick("Priority, preemptive", "抢占式优先级调度")
-            }
-            Self::Basic(Discipline::Edf) => lang
+            Self::RoundRobin => lang.pick("Round robin (RR)", "时间片轮转（RR）"),
+            Self::Priority => lang.pick("Priority, not preemptive", "非抢占式优先级调度"),
+            Self::PreemptivePriority => lang.pick("Priority, preemptive", "抢占式优先级调度"),
+            Self::Edf => lang
                 .pick("Earliest deadline first (EDF), preemptive", "最早截止时间优先（EDF，抢占）"),
         }
     }
 
-    /// Returns the closest discipline: one that needs the same columns in the table of jobs, and
-    /// preempts similarly.
-    pub fn closest_discipline(self) -> Discipline {
+    /// Returns whether the method applies to `jobs`. Some need at least one priority or deadline.
+    pub fn applies_to(self, jobs: &[Job]) -> bool {
         match self {
-            Self::Basic(discipline) => discipline,
-            Self::Hrrn => Discipline::Sjf,
-            Self::Feedback | Self::Lrtf => Discipline::RoundRobin,
-            Self::Multilevel => Discipline::PreemptivePriority,
+            Self::Edf => jobs.iter().any(|job| job.deadline.is_some()),
+            _ if self.has_priorities() => jobs.iter().any(|job| job.priority.is_some()),
+            _ => true,
         }
     }
 
@@ -321,39 +352,33 @@ impl SchedulingMethod {
     pub(crate) fn preempts(self) -> bool {
         matches!(
             self,
-            Self::Feedback
-                | Self::Multilevel
-                | Self::Basic(Discipline::Srtf | Discipline::PreemptivePriority | Discipline::Edf)
+            Self::Feedback | Self::Multilevel | Self::Srtf | Self::PreemptivePriority | Self::Edf
         )
     }
 
     /// Returns whether the method compares priorities.
     pub fn has_priorities(self) -> bool {
-        matches!(self.closest_discipline(), Discipline::Priority | Discipline::PreemptivePriority)
+        matches!(self, Self::Priority | Self::PreemptivePriority | Self::Multilevel)
     }
 
     pub(crate) fn policy(self, settings: &Settings) -> QueuePolicy {
-        let Settings { rules, next_burst, preempted_to_back, .. } = *settings;
-        let turn = if settings.equals_take_turns { rules.quantum } else { Duration::ZERO };
+        let Settings { quantum, arrival_first, next_burst, preempted_to_back, .. } = *settings;
+        let turn = if settings.equals_take_turns { quantum } else { Duration::ZERO };
         let (key, params) = match self {
-            Self::Basic(Discipline::Fcfs | Discipline::Priority | Discipline::Edf) => {
-                (self.key(), Vec::new())
-            }
+            Self::Fcfs | Self::Priority | Self::Edf => (self.key(), Vec::new()),
             Self::Hrrn => (
                 self.key(),
                 vec![("io_counts_as_waiting", Value::Flag(settings.io_counts_as_waiting))],
             ),
-            Self::Basic(Discipline::Sjf | Discipline::Srtf) => {
-                (self.key(), vec![("next_burst", Value::Flag(next_burst))])
-            }
-            Self::Basic(Discipline::RoundRobin) => (
+            Self::Sjf | Self::Srtf => (self.key(), vec![("next_burst", Value::Flag(next_burst))]),
+            Self::RoundRobin => (
                 "round_robin",
                 vec![
-                    ("quantum", Value::Duration(rules.quantum)),
-                    ("arrival_first", Value::Flag(rules.arrival_first)),
+                    ("quantum", Value::Duration(quantum)),
+                    ("arrival_first", Value::Flag(arrival_first)),
                 ],
             ),
-            Self::Basic(Discipline::PreemptivePriority) => (
+            Self::PreemptivePriority => (
                 "priority",
                 vec![
                     ("preemptive", Value::Flag(true)),

@@ -2,7 +2,7 @@
 //! slot by slot, and shows the queue at a wrong slot.
 
 use super::table::Row;
-use super::{Discipline, SchedulingMethod, Settings, Solution};
+use super::{SchedulingMethod, Settings, Solution};
 use switchyard_base::clock::{Duration, MICROS_PER_SECOND, Time};
 use switchyard_base::rng::Rng;
 
@@ -46,7 +46,7 @@ pub fn generate_table(
         let deadline = arrival + burst + 1 + rng.below(10);
         let [priority, deadline] = [
             (method.has_priorities() || settings.admits_by_priority(), priority as u64),
-            (method == SchedulingMethod::Basic(Discipline::Edf), deadline),
+            (method == SchedulingMethod::Edf, deadline),
         ]
         .map(|(is_needed, number)| if is_needed { number.to_string() } else { String::new() });
         let row = [format!("P{}", job + 1), arrival.to_string(), bursts, priority, deadline];

@@ -17,7 +17,7 @@ mod sentences;
 mod times;
 
 use super::table::{Grid, Meaning, PastedTable, format_micros, parse_jobs_with_io, read_grid};
-use super::{FeedbackLevel, JOBS_MAX, Job, JobSet, SchedulingMethod, SchedulingRules, Settings};
+use super::{FeedbackLevel, JOBS_MAX, Job, JobSet, SchedulingMethod, Settings};
 use crate::markup::Lang;
 use lexicon::{PREEMPTIVE_PRIORITY, PRIORITY, ROUND_ROBIN};
 use sentences::{Prose, Sentence, Token};
@@ -212,8 +212,8 @@ impl Question {
     fn depends_on(&self, kind: RuleKind) -> bool {
         let schedule = |method, larger_first, arrival_first| {
             let mut set = self.job_set(self.rules.to_settings());
-            set.settings.rules.larger_first = larger_first;
-            set.settings.rules.arrival_first = arrival_first;
+            set.settings.larger_first = larger_first;
+            set.settings.arrival_first = arrival_first;
             set.solve(method).ok().flatten()
         };
         let differ = |first: Option<_>, second| first.is_none() || first != second;
@@ -265,11 +265,11 @@ impl Reader<'_> {
 impl StatedRules {
     /// Returns the stated rules, and the defaults for all others.
     pub fn to_settings(&self) -> Settings {
-        let mut settings = Settings::from(SchedulingRules::default());
-        let rules = &mut settings.rules;
-        rules.quantum = self.quanta.first().copied().unwrap_or(rules.quantum);
-        rules.larger_first = self.larger_first.unwrap_or(rules.larger_first);
-        rules.arrival_first = self.arrival_first.unwrap_or(rules.arrival_first);
+        let mut settings = Settings::default();
+
+        settings.quantum = self.quanta.first().copied().unwrap_or(settings.quantum);
+        settings.larger_first = self.larger_first.unwrap_or(settings.larger_first);
+        settings.arrival_first = self.arrival_first.unwrap_or(settings.arrival_first);
 
         settings.context_switch = self.context_switch.unwrap_or(settings.context_switch);
         settings.equals_take_turns = self.equals_take_turns.unwrap_or(settings.equals_take_turns);

@@ -1,6 +1,6 @@
 //! The CPUs and the ready queue at one time, from which practice mode explains a wrong slot.
 
-use super::{Discipline, JobSet, SchedulingMethod};
+use super::{JobSet, SchedulingMethod};
 use switchyard_base::clock::{MICROS_PER_SECOND, Time};
 use switchyard_base::ids::{NodeId, TaskId};
 use switchyard_base::order::Sort as _;
@@ -75,7 +75,7 @@ impl QueueSnapshot {
 
         let chosen_count = ready.len();
         ready.extend(worker.queue.tasks.iter().map(|task| keyed(task.id)));
-        if !matches!(method, SchedulingMethod::Basic(Discipline::Fcfs | Discipline::RoundRobin)) {
+        if !matches!(method, SchedulingMethod::Fcfs | SchedulingMethod::RoundRobin) {
             let (chosen, waiting) = ready.split_at_mut(chosen_count);
             for part in [chosen, waiting] {
                 part.order_by_key(|entry| *entry);
@@ -117,11 +117,11 @@ fn job_states(session: &Session, order: &[usize]) -> Vec<JobState> {
 /// Converts a queue's internal sort key to the value shown to the student.
 fn displayed_value(set: &JobSet, method: SchedulingMethod, job: usize, key: i64) -> Option<f64> {
     match method {
-        SchedulingMethod::Basic(Discipline::Fcfs | Discipline::RoundRobin) => None,
-        SchedulingMethod::Basic(Discipline::Sjf | Discipline::Srtf | Discipline::Edf) => {
+        SchedulingMethod::Fcfs | SchedulingMethod::RoundRobin => None,
+        SchedulingMethod::Sjf | SchedulingMethod::Srtf | SchedulingMethod::Edf => {
             Some(key as f64 / MICROS_PER_SECOND as f64)
         }
-        SchedulingMethod::Basic(Discipline::Priority | Discipline::PreemptivePriority) => {
+        SchedulingMethod::Priority | SchedulingMethod::PreemptivePriority => {
             set.jobs[job].priority.map(f64::from)
         }
         // The key is the negated response ratio, in thousandths.

@@ -6,7 +6,7 @@
 mod columns;
 mod paste;
 
-use super::{Job, JobSet, NAME_MAX, SchedulingProblem, SchedulingRules};
+use super::{Job, JobSet, NAME_MAX, Settings};
 use switchyard_base::clock::{Duration, Time};
 use switchyard_import::table::{parse_burst_list, split_unit};
 use switchyard_scenario::{Bursts, IoBurst};
@@ -155,11 +155,6 @@ fn shorten(name: &str, index: usize, rows: &[Row]) -> String {
     cut(name, NAME_MAX - number.chars().count()) + &number
 }
 
-/// Formats the jobs of `plan` as table rows.
-pub fn rows(plan: &SchedulingProblem) -> Vec<Row> {
-    job_set_rows(&plan.job_set())
-}
-
 /// Formats the jobs of `set` as table rows, including their I/O bursts.
 #[doc(hidden)]
 pub fn job_set_rows(set: &JobSet) -> Vec<Row> {
@@ -223,24 +218,4 @@ fn parse_priority(text: &str) -> Option<i32> {
 /// have no names. A single number is the burst. Titles and totals are skipped.
 pub fn split_pasted_rows(text: &str) -> Vec<Row> {
     super::question::Question::read(text).table.rows
-}
-
-/// Encodes `rules` compactly for a share link, such as `3;after;larger`: a quantum of 3, an arrival
-/// queues after a job whose quantum ends at the same time, and the larger priority number goes
-/// first.
-pub fn encode_rules(rules: &SchedulingRules) -> String {
-    let after = if rules.arrival_first { "" } else { ";after" };
-    let larger = if rules.larger_first { ";larger" } else { "" };
-    format!("{}{after}{larger}", format_micros(rules.quantum.0))
-}
-
-/// Decodes the output of [`encode_rules`]. Unrecognised parts leave the defaults unchanged.
-pub fn decode_rules(text: &str) -> SchedulingRules {
-    let parts: Vec<_> = text.split(';').collect();
-    let quantum = parts.first().and_then(|word| parse_micros(word)).filter(|quantum| *quantum > 0);
-    SchedulingRules {
-        quantum: quantum.map_or(SchedulingRules::default().quantum, Duration),
-        arrival_first: !parts.contains(&"after"),
-        larger_first: parts.contains(&"larger"),
-    }
 }

@@ -8,10 +8,10 @@ use switchyard_teaching::homework::{Homework, HomeworkOptions};
 use switchyard_teaching::jobs::practice::{self, GanttSlots, JobState, QueueSnapshot};
 use switchyard_teaching::jobs::question::Question;
 use switchyard_teaching::jobs::table::{self, Row};
-use switchyard_teaching::jobs::{Discipline, JobSet, Schedule, SchedulingMethod, Settings};
+use switchyard_teaching::jobs::{JobSet, Schedule, SchedulingMethod, Settings};
 
-const FCFS: SchedulingMethod = SchedulingMethod::Basic(Discipline::Fcfs);
-const SRTF: SchedulingMethod = SchedulingMethod::Basic(Discipline::Srtf);
+const FCFS: SchedulingMethod = SchedulingMethod::Fcfs;
+const SRTF: SchedulingMethod = SchedulingMethod::Srtf;
 
 /// Parses a job table. `settings` is written as in a link: the quantum, then options separated by
 /// `;`.
@@ -165,7 +165,7 @@ fn queue_snapshot_lists_ready_jobs_in_order_with_their_values() {
         Some(((1, Some(2.75)), vec![(3, Some(2.0)), (2, Some(1.666))]))
     );
     assert_eq!(
-        snapshot(SchedulingMethod::Basic(Discipline::RoundRobin), 4),
+        snapshot(SchedulingMethod::RoundRobin, 4),
         Some(((2, None), vec![(0, None), (3, None), (1, None)]))
     );
 }
@@ -174,7 +174,7 @@ fn queue_snapshot_lists_ready_jobs_in_order_with_their_values() {
 fn a_gap_in_the_chart_is_idle_only_while_no_job_is_ready() {
     let mut set = job_set(&table::split_pasted_rows("A\t0\t2 (4) 1\nB\t0\t1\nC\t20\t1"), "");
     set.settings.context_switch = Duration::SECOND;
-    let solution = set.solve(SchedulingMethod::Basic(Discipline::Fcfs)).unwrap().unwrap();
+    let solution = set.solve(SchedulingMethod::Fcfs).unwrap().unwrap();
     let idle_until = |bar: &switchyard_teaching::jobs::GanttBar| {
         solution.idle_until(bar.end).0 / MICROS_PER_SECOND
     };
@@ -233,7 +233,7 @@ fn a_batch_system_admits_by_length_and_runs_by_priority() {
         job_set(&table::split_pasted_rows("A 0 40 5, B 20 30 3, C 30 50 4, D 50 20 6"), "");
     set.settings.memory_limit = Some(2);
     set.settings.admission = AdmissionOrder::Sjf;
-    let method = SchedulingMethod::Basic(Discipline::PreemptivePriority);
+    let method = SchedulingMethod::PreemptivePriority;
     let solution = set.solve(method).unwrap().unwrap();
     assert_eq!(solution.admitted, [0, 20, 70, 50].map(|at| Time(at * MICROS_PER_SECOND)));
     assert_eq!(solution.schedule.mean(|times| times.turnaround), 70.0);

@@ -2,7 +2,7 @@
 
 use switchyard_base::clock::{Duration, Time};
 use switchyard_teaching::jobs::table::{self, CellError, Column};
-use switchyard_teaching::jobs::{Discipline, Job, SchedulingProblem, SchedulingRules};
+use switchyard_teaching::jobs::{Job, JobSet, Schedule, SchedulingMethod, Settings};
 
 /// Builds jobs from (name, arrival, burst, priority) tuples.
 fn jobs(rows: &[(&str, u64, u64, Option<i32>)]) -> Vec<Job> {
@@ -26,9 +26,14 @@ fn five_jobs() -> Vec<Job> {
     ])
 }
 
-/// Returns the mean waiting, turnaround and response times.
-fn means(problem: &SchedulingProblem) -> [f64; 3] {
-    let schedule = problem.schedule().ok().flatten().expect("the jobs end within the step limit");
+fn schedule(jobs: Vec<Job>, method: SchedulingMethod, settings: &Settings) -> Option<Schedule> {
+    let set = JobSet { jobs, io: Vec::new(), settings: settings.clone() };
+    set.solve(method).unwrap().map(|solution| solution.schedule)
+}
+
+/// Returns the mean waiting, turnaround and response times of [`five_jobs`].
+fn means_under(method: SchedulingMethod, settings: &Settings) -> [f64; 3] {
+    let schedule = schedule(five_jobs(), method, settings).unwrap();
     [
         schedule.mean(|job| job.waiting),
         schedule.mean(|job| job.turnaround),
@@ -38,36 +43,33 @@ fn means(problem: &SchedulingProblem) -> [f64; 3] {
 
 #[test]
 fn mean_times_match_a_manual_calculation() {
-    let rules = SchedulingRules { quantum: Duration::from_secs(3), ..SchedulingRules::default() };
-    let means_under =
-        |discipline, rules| means(&SchedulingProblem { jobs: five_jobs(), discipline, rules });
-    assert_eq!(means_under(Discipline::Fcfs, rules), [11.4, 17.0, 11.4]);
-    assert_eq!(means_under(Discipline::Sjf, rules), [8.2, 13.8, 8.2]);
-    assert_eq!(means_under(Discipline::Srtf, rules), [6.6, 12.2, 4.4]);
-    assert_eq!(means_under(Discipline::RoundRobin, rules), [14.6, 20.2, 4.6]);
+    let rules = Settings { quantum: Duration::from_secs(3), ..Settings::default() };
+    assert_eq!(means_under(SchedulingMethod::Fcfs, &rules), [11.4, 17.0, 11.4]);
+    assert_eq!(means_under(SchedulingMethod::Sjf, &rules), [8.2, 13.8, 8.2]);
+    assert_eq!(means_under(SchedulingMethod::Srtf, &rules), [6.6, 12.2, 4.4]);
+    assert_eq!(means_under(SchedulingMethod::RoundRobin, &rules), [14.6, 20.2, 4.6]);
     // Without `arrival_first`, a job that arrives as a quantum ends queues behind the preempted
     // job.
     assert_eq!(
-        means_under(Discipline::RoundRobin, SchedulingRules { arrival_first: false, ..rules })[2],
+        means_under(
+            SchedulingMethod::RoundRobin,
+            &Settings { arrival_first: false, ..rules.clone() }
+        )[2],
         5.2
     );
-    assert_eq!(means_under(Discipline::Priority, rules), [10.6, 16.2, 10.6]);
+    assert_eq!(means_under(SchedulingMethod::Priority, &rules), [10.6, 16.2, 10.6]);
     // The largest priority number first: after P1 come P5, P3, P4 and P2, which have waited 4, 8,
     // 16 and 23.
     assert_eq!(
-        means_under(Discipline::Priority, SchedulingRules { larger_first: true, ..rules })[0],
+        means_under(SchedulingMethod::Priority, &Settings { larger_first: true, ..rules.clone() })
+            [0],
         10.2
     );
 }
 
 #[test]
 fn the_bars_are_the_gantt_chart_of_the_book() {
-    let problem = SchedulingProblem {
-        jobs: five_jobs(),
-        discipline: Discipline::Srtf,
-        rules: SchedulingRules::default(),
-    };
-    let schedule = problem.schedule().unwrap().unwrap();
+    let schedule = schedule(five_jobs(), SchedulingMethod::Srtf, &Settings::default()).unwrap();
     let bars: Vec<_> = schedule
         .bars
         .iter()
@@ -78,39 +80,34 @@ fn the_bars_are_the_gantt_chart_of_the_book() {
 
 #[test]
 fn results_are_in_table_order_regardless_of_arrival() {
-    let problem = SchedulingProblem {
-        jobs: jobs(&[("late", 5, 1, None), ("early", 0, 3, None), ("twin", 0, 2, None)]),
-        ..SchedulingProblem::default()
-    };
-    let schedule = problem.schedule().unwrap().unwrap();
+    let jobs = jobs(&[("late", 5, 1, None), ("early", 0, 3, None), ("twin", 0, 2, None)]);
+    let schedule = schedule(jobs, SchedulingMethod::Fcfs, &Settings::default()).unwrap();
     let ends: Vec<_> = schedule.times.iter().map(|times| times.end.0 / 1_000_000).collect();
     assert_eq!(ends, [6, 3, 5]);
 }
 
 #[test]
 fn problem_round_trips_through_a_scenario() {
-    for discipline in Discipline::ALL {
+    for discipline in SchedulingMethod::BASIC {
         for larger_first in [false, true] {
-            let rules = SchedulingRules {
+            let rules = Settings {
                 quantum: Duration::from_secs(3),
                 arrival_first: false,
                 larger_first,
+                ..Settings::default()
             };
             let mut jobs = five_jobs();
             jobs[1].priority = None;
             jobs[2].deadline = Some(Time(20_000_000));
-            let problem = SchedulingProblem { jobs, discipline, rules };
-            let scenario = problem.scenario();
+            let set = JobSet { jobs, io: Vec::new(), settings: rules.clone() };
+            let scenario = set.scenario(discipline);
             assert_eq!(scenario.check(), Ok(()), "{discipline:?}");
-            assert_eq!(
-                SchedulingProblem::from_scenario(&scenario, rules).as_ref(),
-                Some(&problem),
-                "{discipline:?}"
-            );
+            let (read, method) = JobSet::from_scenario(&scenario, rules).unwrap();
+            assert_eq!((read.jobs, read.settings, method), (set.jobs, set.settings, discipline));
         }
     }
     let other = switchyard_session::builtin::scenario("convoy-fcfs").unwrap();
-    assert_eq!(SchedulingProblem::from_scenario(&other, SchedulingRules::default()), None);
+    assert!(JobSet::from_scenario(&other, Settings::default()).is_none());
 }
 
 /// Returns each pasted row with its cells joined by spaces.
@@ -165,22 +162,23 @@ fn invalid_cells_are_reported_and_the_other_jobs_run() {
 #[test]
 fn rules_round_trip_through_a_short_link_value() {
     for rules in [
-        SchedulingRules::default(),
-        SchedulingRules { quantum: Duration(2_500_000), arrival_first: false, larger_first: true },
+        Settings::default(),
+        Settings {
+            quantum: Duration(2_500_000),
+            arrival_first: false,
+            larger_first: true,
+            ..Settings::default()
+        },
     ] {
-        let text = table::encode_rules(&rules);
+        let text = rules.to_link_value();
         assert!(text.len() < 64);
-        assert_eq!(table::decode_rules(&text), rules);
+        assert_eq!(Settings::from_link_value(&text), rules);
     }
-    assert_eq!(table::decode_rules("-1;?"), SchedulingRules::default());
+    assert_eq!(Settings::from_link_value("-1;?"), Settings::default());
 }
 
 #[test]
 fn a_tiny_quantum_exceeds_the_step_limit() {
-    let rules = SchedulingRules { quantum: Duration(1), ..SchedulingRules::default() };
-    assert_eq!(
-        SchedulingProblem { jobs: five_jobs(), discipline: Discipline::RoundRobin, rules }
-            .schedule(),
-        Ok(None)
-    );
+    let rules = Settings { quantum: Duration(1), ..Settings::default() };
+    assert_eq!(schedule(five_jobs(), SchedulingMethod::RoundRobin, &rules), None);
 }

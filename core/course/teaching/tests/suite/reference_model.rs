@@ -10,9 +10,7 @@ use switchyard_base::clock::{Duration, MICROS_PER_SECOND};
 use switchyard_base::rng::Rng;
 use switchyard_scenario::AdmissionOrder;
 use switchyard_teaching::jobs::table::{self, Row};
-use switchyard_teaching::jobs::{
-    Discipline, FeedbackLevel, JobSet, SchedulingMethod, SchedulingRules, Settings,
-};
+use switchyard_teaching::jobs::{FeedbackLevel, JobSet, SchedulingMethod, Settings};
 
 #[derive(Clone, Copy, Debug)]
 enum Burst {
@@ -91,8 +89,7 @@ impl<'a> Model<'a> {
     }
 
     fn priority_key(&self, job: usize) -> i64 {
-        let is_reversed =
-            self.settings.rules.larger_first && self.method != SchedulingMethod::Multilevel;
+        let is_reversed = self.settings.larger_first && self.method != SchedulingMethod::Multilevel;
         if is_reversed { -self.jobs[job].priority } else { self.jobs[job].priority }
     }
 
@@ -114,16 +111,16 @@ impl<'a> Model<'a> {
     /// `next_burst`, SJF and SRTF compare only the next CPU burst, and with `larger_first`, a
     /// larger priority number wins.
     fn key(&self, job: usize) -> i64 {
-        match self.method.closest_discipline() {
+        match self.method {
             _ if self.has_levels() => self.jobs[job].level as i64,
             _ if self.method == SchedulingMethod::Lrtf => -self.remaining_cpu(job, usize::MAX),
             _ if self.method == SchedulingMethod::Hrrn => self.ratio_key(job),
-            Discipline::Edf => self.jobs[job].deadline as i64,
-            Discipline::Sjf | Discipline::Srtf if self.settings.next_burst => {
+            SchedulingMethod::Edf => self.jobs[job].deadline as i64,
+            SchedulingMethod::Sjf | SchedulingMethod::Srtf if self.settings.next_burst => {
                 self.remaining_cpu(job, 1)
             }
-            Discipline::Sjf => self.jobs[job].work as i64,
-            Discipline::Srtf => self.remaining_cpu(job, usize::MAX),
+            SchedulingMethod::Sjf => self.jobs[job].work as i64,
+            SchedulingMethod::Srtf => self.remaining_cpu(job, usize::MAX),
             _ if self.method.has_priorities() => self.priority_key(job),
             _ => 0,
         }
@@ -133,19 +130,19 @@ impl<'a> Model<'a> {
         match self.method {
             SchedulingMethod::Lrtf => FeedbackLevel::Quantum(Duration::SECOND),
             _ if self.has_levels() => self.settings.levels[self.jobs[job].level],
-            SchedulingMethod::Basic(Discipline::RoundRobin) => {
-                FeedbackLevel::Quantum(self.settings.rules.quantum)
-            }
+            SchedulingMethod::RoundRobin => FeedbackLevel::Quantum(self.settings.quantum),
             _ => FeedbackLevel::Fcfs,
         }
     }
 
     fn next_ready_job(&self) -> Option<usize> {
-        let is_fifo = match self.method.closest_discipline() {
+        let is_fifo = match self.method {
             _ if self.has_levels() => true,
             _ if self.method == SchedulingMethod::Lrtf => false,
-            Discipline::PreemptivePriority => self.settings.preempted_to_back,
-            discipline => matches!(discipline, Discipline::Fcfs | Discipline::RoundRobin),
+            SchedulingMethod::PreemptivePriority => self.settings.preempted_to_back,
+            discipline => {
+                matches!(discipline, SchedulingMethod::Fcfs | SchedulingMethod::RoundRobin)
+            }
         };
         let tie = |job: usize| match self.level(job) {
             FeedbackLevel::Sjf => {
@@ -237,9 +234,9 @@ impl<'a> Model<'a> {
         let preempts = self.has_levels()
             || matches!(
                 self.method,
-                SchedulingMethod::Basic(
-                    Discipline::Srtf | Discipline::PreemptivePriority | Discipline::Edf
-                )
+                SchedulingMethod::Srtf
+                    | SchedulingMethod::PreemptivePriority
+                    | SchedulingMethod::Edf
             );
         let rank = |&job: &usize| {
             let has_turn = self.has_levels() && self.level(job) != FeedbackLevel::Sjf;
@@ -274,7 +271,7 @@ impl<'a> Model<'a> {
         let expires_first = match self.method {
             SchedulingMethod::Feedback => true,
             SchedulingMethod::Lrtf => false,
-            _ => !self.settings.rules.arrival_first,
+            _ => !self.settings.arrival_first,
         };
         if expires_first {
             self.end_turns(|model, job| {
@@ -351,7 +348,10 @@ fn random_settings(rng: &mut Rng) -> Settings {
         preempted_to_back,
         equals_take_turns: false,
         levels: FeedbackLevel::parse_all(levels).unwrap(),
-        ..SchedulingRules { quantum, arrival_first, larger_first }.into()
+        quantum,
+        arrival_first,
+        larger_first,
+        ..Settings::default()
     }
 }
 
@@ -446,8 +446,8 @@ fn the_comparison_notices_each_wrong_setting() {
         |settings| settings.next_burst = false,
         |settings| settings.io_counts_as_waiting = false,
         |settings| settings.preempted_to_back = false,
-        |settings| settings.rules.arrival_first = true,
-        |settings| settings.rules.larger_first = false,
+        |settings| settings.arrival_first = true,
+        |settings| settings.larger_first = false,
     ];
     for (index, distort) in distortions.into_iter().enumerate() {
         let is_noticed = (0..1_000).any(|seed| difference(seed, random_machine, distort).is_some());

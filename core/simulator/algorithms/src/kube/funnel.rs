@@ -2,8 +2,6 @@
 //! rejection reasons, with the numbers that were compared, or each plugin's score. It also names
 //! the winner and the tie-breaking rule.
 
-#![allow(clippy::disallowed_names, reason = "`own` and `least` are released fields")]
-
 use super::cluster::{NodeId, TemplateId};
 use super::profile::{Filter, Plugin, Tie};
 use super::taint::Effect;
@@ -97,10 +95,12 @@ pub enum Reason {
         /// Number of matching pods in the node's domain.
         count: i64,
         /// The incoming pod's contribution: 1 if it matches the selector itself, otherwise 0.
-        own: i64,
+        #[serde(rename = "own")]
+        incoming: i64,
         /// Number of matching pods in the emptiest domain, or 0 if there are fewer than
         /// `min_domains` domains.
-        least: i64,
+        #[serde(rename = "least")]
+        minimum: i64,
         /// The largest allowed difference from the emptiest domain.
         max_skew: u32,
     },
@@ -145,7 +145,14 @@ impl fmt::Display for Reason {
                 write!(f, "insufficient {resource}: {requested} asked, {free} free")
             }
             Self::NoTopology { key } => write!(f, "no label {key}"),
-            Self::Skew { domain, count, own: self_match, least: min_count, max_skew, .. } => {
+            Self::Skew {
+                domain,
+                count,
+                incoming: self_match,
+                minimum: min_count,
+                max_skew,
+                ..
+            } => {
                 write!(
                     f,
                     "{count} + {self_match} pods in {domain}, {min_count} elsewhere: a skew above {max_skew}"

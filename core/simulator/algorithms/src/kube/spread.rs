@@ -340,8 +340,8 @@ impl<'a> SpreadFilter<'a> {
             key,
             domain: domains.value(domain).to_owned(),
             count: hard.counts[domain].unwrap_or(0),
-            own: hard.self_match,
-            least: hard.min_count,
+            incoming: hard.self_match,
+            minimum: hard.min_count,
             max_skew: constraint.max_skew,
         })
     }

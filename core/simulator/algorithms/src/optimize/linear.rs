@@ -10,6 +10,9 @@ use good_lp::{Expression, ProblemVariables, ResolutionError, SolverModel, microl
 /// The allowed violation of a constraint, relative to the magnitude of its terms.
 const TOLERANCE: f64 = 1e-6;
 
+/// The magnitude from which `microlp` takes a number for infinite: 2^52.
+const INFINITE_FROM: f64 = (1_u64 << 52) as f64;
+
 /// Whether the objective is minimised or maximised.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Sense {
@@ -90,10 +93,17 @@ pub struct Illconditioned;
 ///
 /// # Errors
 ///
-/// Returns an error if the program is too ill-conditioned to solve with doubles.
+/// Returns an error if the program is too ill-conditioned to solve with doubles, or if it has a
+/// finite bound or limit of 2^52 or more.
 pub fn solve(program: &Program) -> Result<Answer, Illconditioned> {
     if program.bounds.iter().any(|(low, high)| low > high) {
         return Ok(Answer::Infeasible);
+    }
+
+    let bounds = program.bounds.iter().flat_map(|&(low, high)| [low, high]);
+    let mut limits = bounds.chain(program.rows.iter().map(|row| row.limit));
+    if limits.any(|limit| limit.is_finite() && limit.abs() >= INFINITE_FROM) {
+        return Err(Illconditioned);
     }
 
     let mut variables = ProblemVariables::new();

@@ -18,7 +18,8 @@ impl<C: Value, S: Value> MultiPaxos<C, S> {
         ballot: Ballot,
     ) -> Option<Index> {
         let Some(run) = self.state.run_mut(index, commit) else {
-            return (self.skips_holes && self.skip_hole(index)).then_some(index);
+            let skips_holes = self.params.mistake == Some(Mistake::HolesIgnored);
+            return (skips_holes && self.skip_hole(index)).then_some(index);
         };
         // A `Mistake` is a deliberate bug.
         run.chosen |= run.ballot == ballot || self.params.mistake == Some(Mistake::CommitAnyBallot);

@@ -48,15 +48,12 @@ pub const PROFILE: Profile = Profile {
     reasons: REASONS,
 };
 
-// Each row: variant, key, the invariants that the bug can violate, and its description. Rows in
-// braces have no variant.
+// Each row: variant, key, the invariants that the bug can violate, and its description.
 mistakes! {
     NoAdoption "no_adoption" [LeaderCompleteness, StateMachineSafety] "What if a new leader preferred its own values to those of the highest ballot?";
     CommitAnyBallot "commit_any_ballot" [StateMachineSafety] "What if Commit also counted for values of older ballots?";
     PromisePerInstance "promise_per_instance" [StateMachineSafety, LeaderCompleteness] "What if a promise did not hold for new instances?";
-    {
-        "holes_ignored" [StateMachineSafety] "What if a replica skipped the holes in its log?";
-    }
+    HolesIgnored "holes_ignored" [StateMachineSafety] "What if a replica skipped the holes in its log?";
 }
 
 // Each row: a reason with its fields => its protocol-independent kind, and its sentence. `binds` is

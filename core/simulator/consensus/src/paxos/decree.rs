@@ -50,9 +50,6 @@ pub struct Decree<V> {
     group: ReplicaGroup,
     /// The rule of the protocol that is broken on purpose, if any.
     mistake: Option<Mistake>,
-    /// Whether the deliberate bug `any_value` is enabled, which keeps the first value that a
-    /// promise reports.
-    pub(super) adopts_any_accepted_value: bool,
     pub acceptor: Acceptor<V>,
     /// The highest ballot seen in any message.
     highest_seen: Ballot,
@@ -62,15 +59,7 @@ pub struct Decree<V> {
 
 impl<V: Clone> Decree<V> {
     pub fn new(group: ReplicaGroup, mistake: Option<Mistake>, acceptor: Acceptor<V>) -> Self {
-        Self {
-            group,
-            mistake,
-            adopts_any_accepted_value: false,
-            acceptor,
-            highest_seen: Ballot::NONE,
-            attempt: None,
-            chosen: None,
-        }
+        Self { group, mistake, acceptor, highest_seen: Ballot::NONE, attempt: None, chosen: None }
     }
 
     pub fn agreeing_acceptors(&self) -> ReplicaSet {
@@ -237,7 +226,8 @@ impl<V: Clone> Decree<V> {
         attempt.answers = attempt.answers.with(from);
         let is_higher = accepted.as_ref().map(|(accepted_ballot, _)| *accepted_ballot)
             > attempt.highest.as_ref().map(|(accepted_ballot, _)| *accepted_ballot);
-        if is_higher && !(self.adopts_any_accepted_value && attempt.highest.is_some()) {
+        let keeps_first = self.mistake == Some(Mistake::AnyValue) && attempt.highest.is_some();
+        if is_higher && !keeps_first {
             attempt.highest = accepted;
         }
         if !self.group.is_majority(attempt.answers) {

@@ -70,11 +70,9 @@ impl<C: Value, S: Value> Paxos<C, S> {
         handler: impl FnOnce(&mut Decree<Entries<C>>, &mut Vec<Step<Entries<C>>>),
     ) {
         let mut steps = Vec::new();
-        // `mistake` and `adopts_any_accepted_value` are deliberately injected bugs. The latter adopts the first
-        // value that a promise reports.
         let new_decree = || Decree::new(self.group, self.params.mistake, Acceptor::default());
         let decree = self.decrees.entry(index).or_insert_with(new_decree);
-        decree.adopts_any_accepted_value = self.adopts_any_accepted_value;
+
         handler(decree, &mut steps);
         self.perform(index, steps, out);
     }

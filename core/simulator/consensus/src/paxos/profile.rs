@@ -48,16 +48,13 @@ pub const PROFILE: Profile = Profile {
     reasons: REASONS,
 };
 
-// Each row: variant, key, the invariants that the bug can violate, and its description. Rows in
-// braces have no variant.
+// Each row: variant, key, the invariants that the bug can violate, and its description.
 mistakes! {
     PromiseForgotten "promise_forgotten" [StateMachineSafety, LeaderCompleteness] "What if the promise were not on disk?";
     OwnValue "own_value" [StateMachineSafety, LeaderCompleteness] "What if a proposer ignored accepted values and kept its own?";
     AcceptWithoutPromise "accept_without_promise" [StateMachineSafety, LeaderCompleteness] "What if accepting a ballot did not promise it too?";
     SameBallot "same_ballot" [StateMachineSafety, LeaderCompleteness] "What if two proposers could use the same ballot?";
-    {
-        "any_value" [StateMachineSafety, LeaderCompleteness] "What if a proposer adopted any accepted value, whatever its ballot?";
-    }
+    AnyValue "any_value" [StateMachineSafety, LeaderCompleteness] "What if a proposer adopted any accepted value, whatever its ballot?";
 }
 
 // Each row: a reason with its fields => its protocol-independent kind, and its sentence. `binds` is

@@ -38,7 +38,7 @@ pub const PROFILE: Profile = Profile {
 };
 
 // Each row has a variant of `Mistake`, its key in scenarios, the invariants that it can violate,
-// and a question that describes it. The rows in braces have no variant.
+// and a question that describes it.
 mistakes! {
     VoteForgotten "vote_forgotten" [ElectionSafety] "What if the vote were not on disk?";
     AnyLog "any_log" [LeaderCompleteness] "What if a candidate with an outdated log got votes too?";
@@ -50,12 +50,10 @@ mistakes! {
     LearnerCounted "learner_counted" [LeaderCompleteness, StateMachineSafety] "What if learners counted towards a commit?";
     EarlyRead "early_read" [] "What if a new leader answered reads before it has committed in its term?";
     StaleIgnored "stale_ignored" [] "What if a leader of an old term got no answer?";
-    {
-        "stale_append_cuts" [LeaderCompleteness, StateMachineSafety] "What if a late append cut off the entries after it?";
-        "commit_unmatched" [LeaderCompleteness, StateMachineSafety] "What if a follower committed beyond what it has matched?";
-        "ack_last_index" [LeaderCompleteness, StateMachineSafety] "What if a follower acknowledged its last index, not the matched one?";
-        "early_change" [LeaderCompleteness, StateMachineSafety] "What if a new leader changed the members before it has committed in its term?";
-    }
+    StaleAppendCuts "stale_append_cuts" [LeaderCompleteness, StateMachineSafety] "What if a late append cut off the entries after it?";
+    CommitUnmatched "commit_unmatched" [LeaderCompleteness, StateMachineSafety] "What if a follower committed beyond what it has matched?";
+    AckLastIndex "ack_last_index" [LeaderCompleteness, StateMachineSafety] "What if a follower acknowledged its last index, not the matched one?";
+    EarlyChange "early_change" [LeaderCompleteness, StateMachineSafety] "What if a new leader changed the members before it has committed in its term?";
 }
 
 impl Rules {
@@ -63,8 +61,6 @@ impl Rules {
     /// select.
     pub(super) fn from_values(values: KeyedValues<'_>) -> Self {
         let mistake = Mistake::from_values(values);
-        let choice = values.choice(MISTAKE_PARAM_KEY);
-        let is_not_selected = |key| !matches!(Mistake::PARAM.kind, ParamKind::Choice { options, .. } if options[choice] == key);
         Self {
             vote_persisted: mistake != Some(Mistake::VoteForgotten),
             log_up_to_date: mistake != Some(Mistake::AnyLog),
@@ -76,10 +72,10 @@ impl Rules {
             only_voters_commit: mistake != Some(Mistake::LearnerCounted),
             read_after_commit: mistake != Some(Mistake::EarlyRead),
             stale_answered: mistake != Some(Mistake::StaleIgnored),
-            only_conflicts_cut: is_not_selected("stale_append_cuts"),
-            only_matched_commit: is_not_selected("commit_unmatched"),
-            only_matched_acknowledged: is_not_selected("ack_last_index"),
-            change_after_commit: is_not_selected("early_change"),
+            only_conflicts_cut: mistake != Some(Mistake::StaleAppendCuts),
+            only_matched_commit: mistake != Some(Mistake::CommitUnmatched),
+            only_matched_acknowledged: mistake != Some(Mistake::AckLastIndex),
+            change_after_commit: mistake != Some(Mistake::EarlyChange),
         }
     }
 }

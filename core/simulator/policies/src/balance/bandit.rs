@@ -261,7 +261,7 @@ impl Balancer for Bandit {
             distance: cx.distance,
             kilometres: cx.kilometres,
             // The arm's own candidate scores are not recorded.
-            why: None,
+            candidates: None,
         };
         let node = self.balancers[arm].pick(&mut arm_cx, request, nodes)?;
         cx.record_candidate(node, arm as i64 + 1);

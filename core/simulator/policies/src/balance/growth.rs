@@ -36,7 +36,7 @@ impl LoadedBalancer {
             distance: &|_, _| Duration::ZERO,
             kilometres: &|_, _| None,
             // Record no explanation of the choice.
-            why: None,
+            candidates: None,
         };
         let request = Request { task, key: Key::Task(task), ..request_with_work(1_000) };
         let node =

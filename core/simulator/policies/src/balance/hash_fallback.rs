@@ -43,7 +43,7 @@ pub(super) fn first_eligible(
     let (position, chosen) =
         found.or_else(|| nodes.iter().find(|node| node.eligible).map(|node| (0, node.id)))?;
     cx.record_candidate(chosen, position as i64);
-    let wants_explanation = cx.why.is_some();
+    let wants_explanation = cx.candidates.is_some();
     if wants_explanation {
         let mut seen = vec![chosen];
         for (position, next) in order.take(VISITED_MAX) {

@@ -36,7 +36,7 @@ impl BalancerDriver {
             rng,
             distance: &distance,
             kilometres: &kilometres,
-            why: candidate_sink,
+            candidates: candidate_sink,
         };
         let chosen = self.balancer.pick(&mut cx, request, nodes);
 

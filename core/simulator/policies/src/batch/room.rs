@@ -9,8 +9,6 @@ use switchyard_base::clock::Time;
 use switchyard_base::ids::{NodeId, Resources};
 use switchyard_base::order::sort_by_key;
 
-// `Room` is the name used by earlier releases.
-
 /// The free resources of each node; `None` for a node that accepts no tasks.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct FreeCapacity(pub Vec<Option<Resources>>);

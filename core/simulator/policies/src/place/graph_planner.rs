@@ -331,7 +331,7 @@ pub(super) fn placed_nodes(policy: &str) -> Vec<NodeId> {
                 distance: &|_, _| Duration::ZERO,
                 kilometres: &|_, _| None,
                 // The reasons for decisions are not recorded.
-                why: None,
+                candidates: None,
             };
             let Some(placement) = placer.place(&mut cx, &ready, &nodes) else { break };
             assigned[ready.remove(placement.task).task.index()] = placement.node;

@@ -85,7 +85,7 @@ mod tests {
             distance: &|_, _| Duration::ZERO,
             kilometres: &|_, _| None,
             // The compared candidates are not recorded.
-            why: None,
+            candidates: None,
         };
         let placement = Knapsack { window: 9 }.place(&mut cx, &waiting, &[node_with_cpus(0, 10)]);
         assert_eq!(placement, Some(Placement { task: 1, node: NodeId(0) }));

@@ -207,7 +207,7 @@ pub(super) fn placed_nodes(
             distance: &|_, _| Duration::ZERO,
             kilometres: &|_, _| None,
             // No explanation of the decision is recorded.
-            why: None,
+            candidates: None,
         };
         match placer.place(&mut cx, &waiting, &nodes) {
             Some(placement) => {

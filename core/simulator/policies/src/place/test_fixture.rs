@@ -25,7 +25,7 @@ pub(crate) fn pack_on_three_nodes(policy: &str, capacity: u32, tasks: &str) -> V
             distance: &|_, _| Duration::ZERO,
             kilometres: &|_, _| None,
             // No list of candidates is collected to explain the decision.
-            why: None,
+            candidates: None,
         };
         // The waiting tasks that the policy considers at once.
         let window = &waiting[..waiting.len().min(placer.window())];
@@ -63,7 +63,7 @@ pub(crate) fn run_placer(
             rng: &mut rng,
             distance: &|_, _| Duration::ZERO,
             kilometres: &|_, _| None,
-            why: Some(&mut candidates),
+            candidates: Some(&mut candidates),
         };
         let Some(placement) = placer.place(&mut cx, &waiting, &nodes) else { break };
         if assigned.is_empty() {

@@ -64,6 +64,7 @@ pub(crate) fn queue_item(id: u32, arrival: u64, work: u64, priority: i32) -> Ite
         done: Duration::ZERO,
         // The true remaining work, whereas `remaining` is a prediction.
         left: RemainingWork::new(Duration(work)),
+        class: switchyard_base::ids::ClassId(0),
         priority,
         deadline: Time::NEVER,
         weight: 1,

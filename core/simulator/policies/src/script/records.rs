@@ -39,7 +39,7 @@ fn keyed_task(script: &Script, item: &Item, turn: i64, key: ScriptValue) -> Scri
         seconds(item.deadline.0),
         ScriptValue::Real(item.weight.into()),
         // `left` holds the true remaining work, and the task's class with it.
-        ScriptValue::Text(script.class_name(item.left.class().index()).to_owned()),
+        ScriptValue::Text(script.class_name(item.class.index()).to_owned()),
         from_thousandths(item.demand.cpu),
         from_thousandths(item.demand.memory),
         ScriptValue::Text(script.tenant_name(item.tenant.0.into()).to_owned()),
@@ -70,6 +70,7 @@ pub(super) fn request_record(
         remaining: request.work,
         done: Duration::ZERO,
         left: RemainingWork::new(request.work),
+        class: switchyard_base::ids::ClassId(0),
         priority: 0,
         deadline: Time::NEVER,
         weight: request.weight,

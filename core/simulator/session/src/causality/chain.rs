@@ -63,7 +63,8 @@ pub struct Link {
     /// The event's relation to the next link or, for the last link, to the chain's origin.
     pub how: EdgeKind,
     /// A contributing cause, which the chain does not follow.
-    pub beside: Option<(EdgeKind, Seq)>,
+    #[serde(rename = "beside")]
+    pub contributing: Option<(EdgeKind, Seq)>,
 }
 
 /// The root cause at which a causal chain ends.
@@ -143,11 +144,11 @@ impl<'a> CausalHistory<'a> {
             let (edge, earlier, contributing) = match self.cause_or_origin(event) {
                 Ok(reason) => reason,
                 Err(origin) => {
-                    links.push(Link { seq: event.seq, how: EdgeKind::Cause, beside: None });
+                    links.push(Link { seq: event.seq, how: EdgeKind::Cause, contributing: None });
                     return Some(Chain { links, origin });
                 }
             };
-            links.push(Link { seq: event.seq, how: edge, beside: contributing });
+            links.push(Link { seq: event.seq, how: edge, contributing: contributing });
             match self.trace.get(earlier) {
                 Some(next) if earlier < event.seq && links.len() < LINKS_MAX => event = next,
                 _ => return Some(Chain { links, origin: Origin::Forgotten }),

@@ -80,7 +80,7 @@ pub fn verify(text: &str) -> Result<Play<'static>, CodeError> {
     play.filter(|play| play.stars() >= STARS_TO_SOLVE).ok_or_else(|| {
         CodeError::Unsolved(Grade {
             reached: Vec::new(),
-            broken: None,
+            violation: None,
             end: vec![false],
             fingerprint: 0,
         })

@@ -214,7 +214,7 @@ pub(super) fn make_design_code(
 fn passing_grade(brief: &DesignBrief, results: &[SeedResult]) -> Result<Grade, CodeError> {
     let fingerprint = SeedResult::fingerprint(results);
     let grade =
-        Grade { reached: Vec::new(), broken: None, end: brief.goals_met(results), fingerprint };
+        Grade { reached: Vec::new(), violation: None, end: brief.goals_met(results), fingerprint };
     if grade.end.contains(&false) { Err(CodeError::Unsolved(grade)) } else { Ok(grade) }
 }
 

@@ -38,10 +38,6 @@ pub const ALLOWED_INPUTS: &[&str] = &[
     "delay",
 ];
 
-/// The first twelve of [`ALLOWED_INPUTS`]. The length of this array is part of its released type.
-pub const SUPPORTED_INPUTS: [&str; 12] =
-    *ALLOWED_INPUTS.first_chunk().expect("at least twelve inputs are allowed");
-
 /// The contents of an exercise file.
 #[derive(Clone, Debug, Default, PartialEq, Serialize, Deserialize)]
 #[serde(default, deny_unknown_fields)]

@@ -76,7 +76,7 @@ pub fn verify(text: &str) -> Result<&'static str, CodeError> {
         // Its only goal applies at the end, and is missed.
         Err(CodeError::Unsolved(Grade {
             reached: Vec::new(),
-            broken: None,
+            violation: None,
             end: vec![false],
             fingerprint: 0,
         }))

@@ -1,10 +1,11 @@
 //! The released versions of the exercises. A completion code (a student's proof of a solution) is
 //! checked against the version that it was issued for.
 //!
-//! If an exercise or its built-in scenario is improved, its file in `static/learn/exercises/` gets
-//! the next `version`, and new codes name that version. The files of each released version stay in
-//! the `released/` subfolder. They change for only one reason: if a correction to a metric would
-//! make submitted solutions miss a bound, the bound is adjusted to match.
+//! A digest in `tests/exercise-digests.txt` pins the rules of each current version. Before you
+//! change them, copy the exercise's file and its built-in scenario into
+//! `static/learn/exercises/released/`, list them below, and give the exercise the next `version`.
+//! A copy changes for only one reason: if a correction to a metric would make submitted solutions
+//! miss a bound, the bound is adjusted to match.
 
 use super::{BRIEFS, EXERCISES, Exercise, ExerciseFile, LEVELS, adapt_to_run};
 use crate::builtin;
@@ -16,7 +17,7 @@ type Released = (&'static str, u32, &'static str, &'static [(&'static str, &'sta
 
 macro_rules! released {
     ($($version:literal $key:literal $($scenario:literal)?),+ $(,)?) => {
-        /// Every version of every exercise for which completion codes were issued.
+        /// The versions that have been superseded.
         const RELEASED: &[Released] = &[$((
             $key,
             $version,
@@ -31,60 +32,15 @@ macro_rules! released {
 
 // Each row has the version, the exercise's key and, optionally, the key of its built-in scenario.
 released! {
-    1 "queues" "single-queue",
     1 "starvation" "starvation",
-    1 "choices" "sixteen-queues",
-    1 "packing" "packing-worst-fit",
-    1 "log" "transfer",
-    1 "election" "first-election",
-    1 "partition" "partition",
-    1 "once" "leader-crash",
     1 "autoscaling",
     1 "turns",
     1 "shares",
-    1 "detectors",
-    1 "failover",
-    1 "feedback",
-    1 "generals",
-    1 "graphs",
-    1 "hashing",
-    1 "leases",
-    1 "monitoring",
-    1 "paxos",
-    1 "protocols",
-    1 "replication",
-    1 "retries",
-    1 "shortest",
-    1 "design-backlog",
-    1 "design-balancing",
-    1 "design-fallback",
-    1 "design-headroom",
-    1 "design-pools",
     1 "design-retries",
-    1 "design-shedding",
-    1 "design-stampede",
-    1 "break-standstill",
-    1 "break-two-crowns",
-    1 "break-pencil",
-    1 "break-troublemaker",
-    1 "break-two-votes",
-    1 "break-lost-task",
-    1 "break-old-news",
-    1 "break-short-memory",
-    1 "break-figure-eight",
-    1 "break-twice",
-    1 "gangs",
-    1 "membership",
-    1 "design-hedging",
-    2 "autoscaling",
-    2 "design-retries",
-    2 "shares",
-    2 "starvation" "starvation",
-    2 "turns",
 }
 
-/// Returns every released version of every exercise.
-fn all() -> impl Iterator<Item = Exercise> {
+/// Returns every superseded version.
+fn superseded() -> impl Iterator<Item = Exercise> {
     RELEASED.iter().map(|(key, _, text, scenarios)| read(key, text, scenarios))
 }
 
@@ -93,7 +49,7 @@ fn all() -> impl Iterator<Item = Exercise> {
 pub(super) fn find_run(scenario: &Scenario) -> Option<Exercise> {
     let current = EXERCISES.iter().map(|(key, text)| read(key, text, builtin::SCENARIOS));
     current
-        .chain(all())
+        .chain(superseded())
         .filter(|exercise| LEVELS.iter().all(|(key, _)| *key != exercise.key))
         .filter(|exercise| exercise.brief.is_none())
         .find_map(|exercise| adapt_to_run(exercise, scenario))
@@ -106,7 +62,7 @@ pub(super) fn find_current(key: &str) -> Option<Exercise> {
     Some(read(key, text, builtin::SCENARIOS))
 }
 
-/// Returns `version` of the exercise `key`. Also finds a current version that is not yet released.
+/// Returns `version` of the exercise `key`.
 pub(super) fn find_version(key: &str, version: u32) -> Option<Exercise> {
     if let Some((key, _, text, scenarios)) = RELEASED
         .iter()
@@ -126,51 +82,60 @@ fn read(key: &'static str, text: &str, scenarios: &[(&str, &str)]) -> Exercise {
 #[cfg(test)]
 mod tests {
     use super::*;
+    use xxhash_rust::xxh64::xxh64;
 
-    /// Formats everything that determines whether inputs solve `exercise`, which excludes the
-    /// scenario's title and summary.
-    fn describe(exercise: &Exercise) -> String {
-        let Exercise {
-            may: allowed_inputs,
-            inputs_max,
-            reach: goals,
-            never: forbidden_conditions,
-            end: final_conditions,
-            brief,
-            ..
-        } = exercise;
+    const DIGESTS: &str = include_str!("../../tests/exercise-digests.txt");
+
+    /// Hashes everything that determines whether a completion code solves an exercise. That excludes
+    /// the wording, and the scenario's title and summary.
+    fn digest(file: &ExerciseFile, exercise: Exercise) -> u64 {
+        let conditions = [&file.reach, &file.never, &file.end]
+            .map(|goals| goals.iter().map(|goal| &goal.when).collect::<Vec<_>>());
         let scenario =
-            Scenario { title: String::new(), summary: String::new(), ..exercise.scenario.clone() };
-        let brief = brief.as_ref().map(|brief| (brief.changes(), brief.budget(), brief.seeds()));
-        format!(
-            "{allowed_inputs:?} {inputs_max} {goals:?} {forbidden_conditions:?} {final_conditions:?}\n{brief:?}\n{}",
-            scenario.to_yaml()
-        )
+            Scenario { title: String::new(), summary: String::new(), ..exercise.scenario };
+        let brief = exercise
+            .brief
+            .map(|brief| serde_json::json!([brief.changes(), brief.budget(), brief.seeds()]));
+        let mut rules = serde_json::json!([
+            file.may,
+            file.inputs_max,
+            conditions,
+            file.student_seeds,
+            brief,
+            scenario
+        ]);
+        rules.sort_all_objects();
+        xxh64(rules.to_string().as_bytes(), 0)
     }
 
     #[test]
-    fn an_exercise_that_differs_from_its_release_has_another_version() {
+    fn an_exercise_whose_rules_change_gets_another_version() {
+        let mut unpinned = Vec::new();
         for (key, text) in EXERCISES.iter().chain(BRIEFS).chain(LEVELS) {
-            let latest = find_current(key).unwrap();
-            let released = find_version(key, latest.version).unwrap();
-            assert_eq!(
-                released.student_seeds,
-                ExerciseFile::parse(text).unwrap().student_seeds,
-                "{key}"
-            );
-            assert_eq!(released.key, *key);
-            assert_eq!(released.version, latest.version);
-            assert!(
-                describe(&released) == describe(&latest),
-                "{key}: the exercise or its scenario is another than version {} as it was released: write `version: {}` \
-                 into static/learn/exercises/{key}.yaml",
-                latest.version,
-                latest.version + 1
-            );
+            let exercise = find_current(key).unwrap();
+            let version = exercise.version;
+            let digest = digest(&ExerciseFile::parse(text).unwrap(), exercise);
+            let line = format!("{key} {version} {digest:016x}");
+            if !DIGESTS.lines().any(|pinned| pinned == line) {
+                unpinned.push(line);
+            }
         }
         assert!(
-            all().all(|released| find_current(released.key).is_some()),
-            "a released exercise stays"
+            unpinned.is_empty(),
+            "these rules are new, so follow the comment at the top of released.rs:\n{}",
+            unpinned.join("\n")
         );
+    }
+
+    #[test]
+    fn every_version_of_a_pinned_exercise_stays() {
+        for line in DIGESTS.lines() {
+            let [key, version, _] = line.split(' ').collect::<Vec<_>>()[..] else {
+                panic!("{line}")
+            };
+            for version in 1..=version.parse().unwrap() {
+                assert_eq!(find_version(key, version).map(|it| it.version), Some(version), "{key}");
+            }
+        }
     }
 }

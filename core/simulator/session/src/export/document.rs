@@ -53,21 +53,7 @@ pub struct ReportProvenance<'a> {
 impl<'a> ReportProvenance<'a> {
     /// Creates a provenance record. `scenario` is `None` for a laboratory experiment, which runs
     /// outside the scheduler simulation and has no policies.
-    pub fn new(
-        source: &'a str,
-        overrides: Vec<(&'a str, &'a str)>,
-        scenario: Option<&'a Scenario>,
-    ) -> Self {
-        Self::from_model(source, overrides, scenario.map(Model::new).as_ref())
-    }
-
-    /// Creates a provenance record of a run whose sources may have their own policies.
-    #[doc(hidden)]
-    pub fn from_model(
-        source: &'a str,
-        overrides: Vec<(&'a str, &'a str)>,
-        model: Option<&Model>,
-    ) -> Self {
+    pub fn new(source: &'a str, overrides: Vec<(&'a str, &'a str)>, model: Option<&Model>) -> Self {
         let policies = model.map(Model::policy_record);
         Self { version: env!("CARGO_PKG_VERSION"), source, overrides, columns: &[], policies }
     }

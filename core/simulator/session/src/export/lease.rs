@@ -44,5 +44,5 @@ pub(super) fn write_forced_timeout(out: &mut String, scenario: &Scenario, now: T
 }
 
 fn is_lease_read(input: &Input) -> bool {
-    matches!(input, Input::Read(_) | Input::ReadAs { way: ControlReadMode::Lease, .. })
+    matches!(input, Input::Read(_) | Input::ReadAs { mode: ControlReadMode::Lease, .. })
 }

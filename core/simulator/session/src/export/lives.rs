@@ -58,7 +58,7 @@ pub struct Attempt {
     /// The time of the assignment.
     pub assigned: Time,
     /// The rule that chose the assignment.
-    pub why: DecisionReason,
+    pub reason: DecisionReason,
     /// The score of the chosen candidate.
     pub score: Option<i64>,
     /// The time at which the attempt started running. An attempt ends when it is requeued, so a
@@ -168,7 +168,7 @@ impl TaskLifecycle {
                     number,
                     node,
                     assigned: at,
-                    why: reason,
+                    reason: reason,
                     score,
                     started: None,
                     requeued: None,
@@ -220,7 +220,7 @@ impl Attempt {
         fn key<F: Family>(index: u8) -> &'static str {
             F::table().get(usize::from(index)).map_or(F::NAME, |entry| entry.key)
         }
-        match self.why.rule {
+        match self.reason.rule {
             Rule::Queue(index) => key::<Queue>(index),
             Rule::Balance(index) => key::<Balance>(index),
             Rule::Place(index) => key::<Place>(index),

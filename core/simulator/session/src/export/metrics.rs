@@ -9,25 +9,12 @@ use std::io::{self, Write};
 use switchyard_base::clock::{Duration, Time};
 use switchyard_world::view::{LayerView, Series};
 
-/// Writes the time series of a run whose current time is `now`.
+/// Writes the time series of a run whose current time is `now`, followed by one row for each metric
+/// in `layers`, whose interval is the whole run.
 ///
 /// # Errors
 /// Returns an error if writing to `out` fails.
-pub fn write(series: &Series, now: Time, out: impl Write) -> io::Result<()> {
-    write_with_layers(series, &[], now, out)
-}
-
-/// Writes the rows of [`write()`], followed by one row for each metric in `layers`, whose interval
-/// is the whole run.
-///
-/// # Errors
-/// Returns an error if writing to `out` fails.
-pub fn write_with_layers(
-    series: &Series,
-    layers: &[LayerView],
-    now: Time,
-    out: impl Write,
-) -> io::Result<()> {
+pub fn write(series: &Series, layers: &[LayerView], now: Time, out: impl Write) -> io::Result<()> {
     let mut table = Table { csv: csv::Writer::from_writer(out), now };
     table.csv.write_record(["from", "to", "figure", "value"]).map_err(io_error)?;
 
@@ -115,7 +102,7 @@ mod tests {
         world.run(Time::NEVER, &mut ());
         let view = world.view();
         let mut out = Vec::new();
-        write(&view.metrics.series, view.now, &mut out).unwrap();
+        write(&view.metrics.series, &[], view.now, &mut out).unwrap();
         let text = String::from_utf8(out).unwrap();
         assert!(text.starts_with("from,to,figure,value\n0,"), "{text}");
         let sum = |metric: &str, is_time_weighted: bool| -> f64 {

@@ -50,16 +50,18 @@ pub(super) fn text(
 pub(super) fn is_in_flight(work: &UnfinishedWork, view: &View) -> bool {
     let age = view.now.since(work.since).as_secs_f64();
     work.cause == Cause::InProgress
-        && !work.broken
+        && !work.is_violation
         && (1..=view.tally.arrived.isqrt()).contains(&work.tasks)
         && age <= 2.0 * view.metrics.all.longest_completed
 }
 
 fn write_liveness(out: &mut String, view: &View, progress: &Progress) -> Result {
     let notable = progress.unfinished.iter().filter(|work| !is_in_flight(work, view));
-    let tasks = notable.map(|work| (&work.sentence, work.broken, work.bound));
-    let changes =
-        progress.stuck_changes.iter().map(|change| (&change.sentence, change.broken, change.bound));
+    let tasks = notable.map(|work| (&work.sentence, work.is_violation, work.bound));
+    let changes = progress
+        .stuck_changes
+        .iter()
+        .map(|change| (&change.sentence, change.is_violation, change.bound));
     for (sentence, is_violation, bound) in tasks.chain(changes) {
         writeln!(out, "{sentence}")?;
         if is_violation {
@@ -138,7 +140,7 @@ fn write_task_result(out: &mut String, view: &View, progress: &Progress) -> Resu
 
 /// Writes the first safety violation, or that there was none if a consensus protocol ran.
 fn write_safety(out: &mut String, model: &Model, view: &View) -> Result {
-    if let Some(violation) = view.broken {
+    if let Some(violation) = view.violation {
         let rule = invariant_name(violation.invariant);
         let node = violation.replica.0 + 1;
         let event = view.broken_at.map_or_else(String::new, |seq| format!(", in event {seq}"));

@@ -8,8 +8,8 @@ use super::summary::{RESPONSE_NOTE, format_seconds, format_share};
 use super::text_table::{Column, TextTable};
 use super::{io_error, text_cell};
 use crate::race::{
-    ComparedMetric, Estimate, FirstDifference, MetricRow, PairedComparison, Percentiles,
-    RaceResults, Row, Table, Unit, WorkCounts,
+    ComparedMetric, Estimate, FirstDifference, MetricRow, PairedComparison, Percentiles, Row,
+    Table, Unit, WorkCounts,
 };
 use cells::{describe_violation, format_cell};
 use serde_json::{Map, Value, json};
@@ -43,18 +43,12 @@ const PAIRED_NOTE: &str =
     "pairing compares the same tasks, so it can separate lanes that tie in the table";
 
 /// Returns the results as a text table with a column for each lane. `*` marks the best value, and
-/// `!` marks a metric that a lane cannot win because it leaves work undone.
+/// `!` marks a metric that a lane cannot win because it leaves work undone. Any goals come first,
+/// and any percentiles stand below each mean.
 pub fn text(scenario: &Scenario, table: &Table) -> String {
-    text_of_results(scenario, &RaceResults::from_table(table))
-}
-
-/// Returns [`text`] for all that `results` holds: it begins with the goals, and has any percentiles
-/// below each mean.
-#[doc(hidden)]
-pub fn text_of_results(scenario: &Scenario, results: &RaceResults) -> String {
     let mut out = String::new();
     // Writing to a `String` cannot fail.
-    let _ = write_text(&mut out, scenario, results);
+    let _ = write_text(&mut out, scenario, table);
     trim_lines(&out)
 }
 
@@ -63,8 +57,7 @@ pub(super) fn trim_lines(text: &str) -> String {
     text.lines().map(|line| line.trim_end().to_owned() + "\n").collect()
 }
 
-fn write_text(out: &mut String, scenario: &Scenario, results: &RaceResults) -> std::fmt::Result {
-    let table = &results.table;
+fn write_text(out: &mut String, scenario: &Scenario, table: &Table) -> std::fmt::Result {
     if !scenario.title.is_empty() {
         writeln!(out, "{}", scenario.title)?;
     }
@@ -76,19 +69,19 @@ fn write_text(out: &mut String, scenario: &Scenario, results: &RaceResults) -> s
         describe_seeds(scenario.seed, table.seeds)
     )?;
 
-    let shown = shown_rows(scenario, results);
-    if results.goals.is_empty() {
+    let shown = shown_rows(scenario, table);
+    if table.goals.is_empty() {
         verdict::write_leaders(out, table, &shown)?;
     }
     let names: Vec<_> = table.lanes.iter().map(|lane| lane.setting.name.as_str()).collect();
     let headings = column_headings(out, &names, column_width(table))?;
-    verdict::write_goals(out, results, &headings, column_width(table))?;
+    verdict::write_goals(out, table, &headings, column_width(table))?;
 
     write_metrics(out, scenario, table, &shown, &headings)?;
     if shows_tasks(scenario) {
         write_differences(out, scenario, table, &headings)?;
     }
-    writeln!(out, "\n{}", verdict::conclusion(results, &shown))
+    writeln!(out, "\n{}", verdict::conclusion(table, &shown))
 }
 
 fn column_width(table: &Table) -> usize {
@@ -104,9 +97,9 @@ fn shows_tasks(scenario: &Scenario) -> bool {
             || !scenario.workload.is_empty())
 }
 
-fn shown_rows<'a>(scenario: &Scenario, results: &'a RaceResults) -> Vec<&'a MetricRow> {
-    let rows = results.rows.iter().filter(|row| is_row_shown(row, shows_tasks(scenario)));
-    rows.chain(&results.harm_rows).collect()
+fn shown_rows<'a>(scenario: &Scenario, table: &'a Table) -> Vec<&'a MetricRow> {
+    let rows = table.rows.iter().filter(|row| is_row_shown(row, shows_tasks(scenario)));
+    rows.chain(&table.harm_rows).collect()
 }
 
 fn has_clients(table: &Table) -> bool {
@@ -192,7 +185,7 @@ fn write_differences(
     writeln!(out, "\nfirst difference from {}{seed}", headings[0])?;
     for (lane, heading) in other_lanes() {
         // `parted` is the lane's first difference from the first lane.
-        let text = lane.parted.as_ref().map_or_else(
+        let text = lane.first_difference.as_ref().map_or_else(
             || none.to_owned(),
             |divergence| describe_difference(divergence, &headings[0]),
         );
@@ -420,14 +413,7 @@ fn columns(rows: &[MetricRow]) -> Vec<String> {
 /// # Errors
 /// Returns an error if writing to `out` fails.
 pub fn csv(table: &Table, out: impl Write) -> io::Result<()> {
-    csv_of_results(&RaceResults::from_table(table), out)
-}
-
-/// Writes [`csv()`] for the metrics of `results`. Percentiles add columns that end in `_median`,
-/// `_p99` and `_max`.
-#[doc(hidden)]
-pub fn csv_of_results(results: &RaceResults, out: impl Write) -> io::Result<()> {
-    let RaceResults { table, rows, .. } = results;
+    let rows = &table.rows;
     let mut csv = csv::Writer::from_writer(out);
     let shortfalls = table.shortfalls();
     let has_undone = shortfalls.iter().any(Option::is_some);
@@ -459,7 +445,7 @@ pub fn csv_of_results(results: &RaceResults, out: impl Write) -> io::Result<()> 
             || [(); 3].map(|()| String::new()),
             |counts| counts.map(|count| count.to_string()),
         ));
-        row.push(lane.parted.as_ref().map_or_else(String::new, |divergence| {
+        row.push(lane.first_difference.as_ref().map_or_else(String::new, |divergence| {
             divergence.difference.at.as_secs_f64().to_string()
         }));
         // The fingerprint is a hash of the lane's events.
@@ -507,14 +493,7 @@ pub(super) fn interval_cells(estimate: Option<Estimate>) -> [String; 3] {
 /// beats in both cost and p99. A lane that leaves too much work undone has its work counts in
 /// `shortfall`. `utilisation_is_reserved` is present if containers reserve CPU.
 pub fn json(scenario: &Scenario, table: &Table) -> Value {
-    json_of_results(scenario, &RaceResults::from_table(table))
-}
-
-/// Returns [`json()`] for the metrics of `results`, with `percentiles` in each metric that has
-/// them, and with the `goals` of each lane.
-#[doc(hidden)]
-pub fn json_of_results(scenario: &Scenario, results: &RaceResults) -> Value {
-    let RaceResults { table, rows, .. } = results;
+    let rows = &table.rows;
     let lanes = table.lanes.iter().zip(table.shortfalls()).enumerate();
     let lanes = lanes.map(|(index, (lane, shortfall))| lane_json(lane, index, shortfall, rows));
     let mut document = json!({
@@ -523,7 +502,7 @@ pub fn json_of_results(scenario: &Scenario, results: &RaceResults) -> Value {
         "seeds": table.seeds,
         "lanes": lanes.collect::<Vec<_>>(),
     });
-    for (index, goals) in results.goals.iter().enumerate() {
+    for (index, goals) in table.goals.iter().enumerate() {
         document["lanes"][index]["goals"] = verdict::goals_json(goals);
         document["lanes"][index]["seeds_that_meet_goals"] = goals.passing_seed_count().into();
     }
@@ -560,7 +539,7 @@ fn lane_json(lane: &Row, index: usize, shortfall: Option<WorkCounts>, rows: &[Me
         let PairedComparison { difference, faster, alike, slower } = paired;
         json!({"turnaround": estimate_json(Some(difference)), "sooner": faster, "alike": alike, "later": slower})
     });
-    let divergence = lane.parted.as_ref().map(|divergence| {
+    let divergence = lane.first_difference.as_ref().map(|divergence| {
         let or_null = |action: &str| (!action.is_empty()).then(|| action.to_owned());
         json!({"at": divergence.difference.at, "here": or_null(&divergence.here), "first": or_null(&divergence.first)})
     });

@@ -21,42 +21,17 @@ const WIDTH: usize = 60;
 /// The footnote that keeps the textbook's response time apart from the latency of a service.
 pub(super) const RESPONSE_NOTE: &str = "response: the time until a task first runs; turnaround: the time until it is done (its latency)";
 
-/// Returns the text summary of a run for which no `Progress` (liveness and availability metrics) is
-/// available.
-pub fn text(scenario: &Scenario, view: &View, report: &Report) -> String {
-    text_with_progress(scenario, view, report, &Progress::default())
-}
-
-/// Returns the text summary of a run. Every line is shorter than 100 characters, except for the
-/// scenario's title and summary, the sentence on unfinished work, and tables with long names.
-pub fn text_with_progress(
-    scenario: &Scenario,
-    view: &View,
-    report: &Report,
-    progress: &Progress,
-) -> String {
-    text_with_layers(scenario, view, report, progress, &[])
-}
-
-/// Returns [`text_with_progress`] with tables of `layers`, the metrics of each class of requests.
-pub fn text_with_layers(
+/// Returns the text summary of a run, with tables of `layers`, the metrics of each class of
+/// requests. Every line is shorter than 100 characters, except for the scenario's title and summary,
+/// the sentence on unfinished work, and tables with long names.
+pub fn text(
     scenario: &Scenario,
     view: &View,
     report: &Report,
     progress: &Progress,
     layers: &[LayerView],
 ) -> String {
-    text_from_model(&Model::new(scenario), view, report, progress, layers)
-}
-
-/// Returns [`text_with_layers`] for a run whose sources may have their own policies.
-pub fn text_from_model(
-    model: &Model,
-    view: &View,
-    report: &Report,
-    progress: &Progress,
-    layers: &[LayerView],
-) -> String {
+    let model = &Model::new(scenario);
     let opening = super::outcome::text(model, view, progress, layers, &report.claims);
     opening + &details(model, view, report, progress, layers)
 }

@@ -125,8 +125,8 @@ impl LinkPayload {
             additions: None,
             inputs: Vec::new(),
             branches,
-            branch: link.tree.present,
-            compared: link.tree.beside,
+            branch: link.tree.current,
+            compared: link.tree.compared,
             at: link.at,
             fingerprint: link.fingerprint.map(|hash| format!("{hash:016x}")),
             marks: link.marks.iter().map(|mark| (mark.seq.0, mark.hash)).collect(),
@@ -236,7 +236,7 @@ impl LinkPayload {
                 "branch、beside：应为 {count} 个分支中的两个，从 0 开始编号"
             )));
         }
-        Ok(BranchTree { branches, present: self.branch, beside: compared })
+        Ok(BranchTree { branches, current: self.branch, compared: compared })
     }
 }
 

@@ -30,6 +30,18 @@ pub enum ComparedMetric {
     Expectation(String),
 }
 
+impl PartialEq for ComparedMetric {
+    fn eq(&self, other: &Self) -> bool {
+        self.key() == other.key()
+    }
+}
+
+impl std::fmt::Debug for ComparedMetric {
+    fn fmt(&self, f: &mut std::fmt::Formatter<'_>) -> std::fmt::Result {
+        f.write_str(self.key())
+    }
+}
+
 impl ComparedMetric {
     /// Returns the metric for a stored key. Unknown keys are accepted, because the database may
     /// come from a version with more metrics.

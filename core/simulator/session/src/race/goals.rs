@@ -54,7 +54,7 @@ impl Goals {
 }
 
 /// The results of one lane's goals.
-#[derive(Clone, Debug, Default)]
+#[derive(Clone, Debug, Default, PartialEq)]
 pub struct LaneGoals {
     /// The results by seed, and then by goal.
     pub(crate) runs: Vec<Vec<ExpectationResult>>,

@@ -53,20 +53,12 @@ const NODE_SETS_MAX: usize = 64;
 /// A set of the initial workers, as a flag for each.
 type NodeSet = Vec<bool>;
 
-/// Returns the offered load ρ of `scenario`.
+/// Returns the offered load ρ of a run.
 ///
 /// # Errors
 /// Returns an error if a source lacks `arrivals` or `service` (a list of tasks has no rate), if a
 /// service time has no mean, if there are no sources or no nodes, or if the tasks need no CPU.
-pub fn offered_load(scenario: &Scenario) -> Result<f64, Problem> {
-    model_load(&Model::new(scenario))
-}
-
-/// Returns the offered load ρ of a run.
-///
-/// # Errors
-/// Returns an error if the run has no load, as for [`offered_load`].
-pub fn model_load(model: &Model) -> Result<f64, Problem> {
+pub fn offered_load(model: &Model) -> Result<f64, Problem> {
     peak_load(model, 1.0)
 }
 
@@ -357,10 +349,12 @@ mod tests {
         // The demand is 2 × 1.5 × 2 + 2 × 1.5, and the capacity is 2 × 2 × 0.5 + 4 × 2.
         let mixed =
             scenario("[{count: 2, cpu: 2, speed: 0.5}, {cpu: 4, speed: 2}]", MIXED_WORKLOAD);
-        assert_eq!(offered_load(&mixed), Ok(9.0 / 10.0));
+        assert_eq!(offered_load(&Model::new(&mixed)), Ok(9.0 / 10.0));
         let pareto =
             "[{arrivals: {poisson: {rate: 0.1}}, service: {pareto: {scale: 1s, shape: 2}}}]";
-        assert!((offered_load(&scenario("[{}]", pareto)).unwrap() - 0.2).abs() < 1e-12);
+        assert!(
+            (offered_load(&Model::new(&scenario("[{}]", pareto))).unwrap() - 0.2).abs() < 1e-12
+        );
     }
 
     #[test]
@@ -382,7 +376,11 @@ mod tests {
             let tasks = "arrivals: {poisson: {rate: 1}}, service: {fixed: 1s}";
             let workload =
                 format!("[{{class: x, {tasks}, {first}}}, {{class: y, {tasks}, {second}}}]");
-            assert_eq!(offered_load(&scenario(nodes, &workload)), Ok(expected), "{workload}");
+            assert_eq!(
+                offered_load(&Model::new(&scenario(nodes, &workload))),
+                Ok(expected),
+                "{workload}"
+            );
         }
     }
 
@@ -391,7 +389,7 @@ mod tests {
         let mixed = scenario("[{count: 4, cpu: 2}]", MIXED_WORKLOAD);
         for rho in [0.1, 0.5, 0.95, 2.0] {
             let scaled = scale_to_load(&mixed, rho).unwrap();
-            assert!((offered_load(&scaled).unwrap() - rho).abs() < 1e-5, "{rho}");
+            assert!((offered_load(&Model::new(&scaled)).unwrap() - rho).abs() < 1e-5, "{rho}");
             assert_eq!(scaled.check(), Ok(()));
         }
     }
@@ -399,7 +397,7 @@ mod tests {
     #[test]
     fn undefined_load_is_an_error_with_a_path() {
         let error_for = |nodes: &str, workload: &str| {
-            offered_load(&scenario(nodes, workload)).unwrap_err().to_string()
+            offered_load(&Model::new(&scenario(nodes, workload))).unwrap_err().to_string()
         };
 
         assert_eq!(

@@ -350,7 +350,7 @@ pub const RACE_METRICS: &[RaceMetric] = &[
         Some(m.probe?.lost as f64)
     }),
     metric("probe_broken", "safety violations", Unit::Count, BetterDirection::Less, |m, _| {
-        Some(m.probe?.broken.into())
+        Some(m.probe?.has_violation.into())
     }),
     metric("clients_recovered", "recovered", Unit::Share, BetterDirection::More, |m, _| {
         Some(m.clients()?.has_recovered().into())
@@ -445,7 +445,7 @@ pub const RACE_METRICS: &[RaceMetric] = &[
         m.batch.as_ref()?.locality
     }),
     metric("disks_broken", "safety violations", Unit::Count, BetterDirection::Less, |m, _| {
-        Some(m.disks?.broken as f64)
+        Some(m.disks?.violations as f64)
     }),
     metric("disks_down", "nodes down", Unit::Count, BetterDirection::Less, |m, _| {
         Some(m.disks?.down as f64)

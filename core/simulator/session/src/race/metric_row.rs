@@ -8,6 +8,7 @@ use super::unusable_seeds::UnusableSeeds;
 use super::work::WorkCounts;
 
 /// The results of all lanes in one metric. Each list is indexed by lane.
+#[derive(Clone, Debug, PartialEq)]
 pub struct MetricRow {
     pub(crate) metric: ComparedMetric,
     pub(crate) estimates: Vec<Option<Estimate>>,

@@ -1,7 +1,7 @@
 //! Finds out whether the seed matters to a race, by trying the next seeds.
 
-use super::results::{SeedEffect, TRIED_SEEDS};
 use super::setting::Lane;
+use super::table::{SeedEffect, TRIED_SEEDS};
 use switchyard_base::clock::Time;
 use switchyard_scenario::Scenario;
 use switchyard_trace::trace::Fingerprint;

@@ -8,7 +8,7 @@
 use super::curves::{Curves, LaneAtLoad, LoadPoint};
 #[cfg(not(target_arch = "wasm32"))]
 use super::goals::Goals;
-use super::load::{factor_for_load, model_load, scale_arrivals};
+use super::load::{factor_for_load, offered_load, scale_arrivals};
 use super::seed_run::progress_of;
 use super::setting::{self, Lane, RaceError, Setting};
 use super::work::WorkCounts;
@@ -126,7 +126,7 @@ impl Sweep {
     ) -> Result<Self, RaceError> {
         setting::check_seeds(seeds)?;
         let lanes = setting::lanes(base, settings)?;
-        model_load(&Model::new(&lanes[0].scenario))
+        offered_load(&Model::new(&lanes[0].scenario))
             .map_err(|problem| RaceError { lane: String::new(), problem })?;
         let rhos = check_loads(rhos)?;
         let names = lanes.iter().map(|lane| lane.setting.name.clone()).collect();

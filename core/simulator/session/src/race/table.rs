@@ -4,6 +4,7 @@
 use super::compared_metric::ComparedMetric;
 use super::divergence::{Difference, WorkerAction};
 use super::estimate::Estimate;
+use super::goals::LaneGoals;
 use super::metric::{FIRST_WORK_METRIC, RACE_METRICS};
 use super::metric_row::{MetricRow, present};
 use super::seed_run::{NamedDifference, SeedOutcome};
@@ -17,6 +18,28 @@ pub struct Table {
     pub seeds: u32,
     /// The results of each lane, in order.
     pub lanes: Vec<Row>,
+    /// The metrics that reports list.
+    pub(crate) rows: Vec<MetricRow>,
+    /// The rows on degraded answers and on messages, which only the text has.
+    pub(crate) harm_rows: Vec<MetricRow>,
+    /// The goals of each lane, or an empty list if the race has none.
+    pub(crate) goals: Vec<LaneGoals>,
+    pub(crate) seed_effect: SeedEffect,
+}
+
+/// The number of further seeds that are tried to learn the [`SeedEffect`].
+pub(crate) const TRIED_SEEDS: u64 = 3;
+
+/// The effect of the seed on the runs of a race with one seed.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+#[cfg_attr(target_arch = "wasm32", allow(dead_code))]
+pub(crate) enum SeedEffect {
+    /// Another seed gives another run.
+    Differs,
+    /// All tried seeds give the same runs.
+    Absent,
+    /// No seed was tried, or the runs begin alike and are too long to be compared to their end.
+    Unknown,
 }
 
 /// The results of one lane.
@@ -25,7 +48,7 @@ pub struct Row {
     /// The lane's name and overrides.
     pub setting: Setting,
     /// The metrics in the order of [`RACE_METRICS`], with `None` for those that no run has.
-    pub figures: Vec<Option<Estimate>>,
+    pub metrics: Vec<Option<Estimate>>,
     /// Whether the lane is best in each metric, meaning that no lane is significantly better. None
     /// is best if all are equal. See [`super::RaceMetric::mark_best_lanes`].
     pub best: Vec<bool>,
@@ -36,7 +59,7 @@ pub struct Row {
     /// completed in both, or if the race has clients or batch jobs, whose tasks are not paired.
     pub paired: Option<PairedComparison>,
     /// The point at which the run with the first seed diverges from the first lane's, if it does.
-    pub parted: Option<FirstDifference>,
+    pub first_difference: Option<FirstDifference>,
 }
 
 /// A paired comparison: the turnaround time of each task in a lane minus that of the same task in
@@ -70,7 +93,7 @@ impl Row {
     /// [`RACE_METRICS`] lists the keys.
     pub fn mean(&self, key: &str) -> Option<f64> {
         Some(
-            self.figures
+            self.metrics
                 .get(RACE_METRICS.iter().position(|metric| metric.key == key)?)?
                 .as_ref()?
                 .mean,
@@ -82,7 +105,7 @@ impl Table {
     pub(super) fn new(lanes: &[Lane], outcomes: &[SeedOutcome]) -> Self {
         let row = |(index, lane): (usize, &Lane)| Row {
             setting: lane.setting.clone(),
-            figures: (0..RACE_METRICS.len())
+            metrics: (0..RACE_METRICS.len())
                 .map(|metric| {
                     Estimate::from_values(&present(&lane_values(outcomes, index, metric)))
                 })
@@ -90,7 +113,7 @@ impl Table {
             best: Vec::new(),
             fingerprint: outcomes.first().map_or(0, |first| first.fingerprints[index].value()),
             paired: if index > 0 { paired(outcomes, index) } else { None },
-            parted: outcomes
+            first_difference: outcomes
                 .first()
                 .and_then(|first| first.first_differences[index].as_ref())
                 .map(describe),
@@ -98,6 +121,10 @@ impl Table {
         let mut table = Self {
             seeds: outcomes.len() as u32,
             lanes: lanes.iter().enumerate().map(row).collect(),
+            rows: Vec::new(),
+            harm_rows: Vec::new(),
+            goals: Vec::new(),
+            seed_effect: SeedEffect::Unknown,
         };
 
         let shortfalls = table.shortfalls();
@@ -108,14 +135,20 @@ impl Table {
                 row.best.push(is_best);
             }
         }
+        table.rows = table.standard_rows();
         table
     }
 
+    /// Returns the metrics that reports list.
+    pub fn rows(&self) -> &[MetricRow] {
+        &self.rows
+    }
+
     /// Returns the rows of the standard metrics that reports list.
-    pub(crate) fn standard_rows(&self) -> Vec<MetricRow> {
+    fn standard_rows(&self) -> Vec<MetricRow> {
         let row = |index: usize| MetricRow {
             metric: ComparedMetric::Standard(&RACE_METRICS[index]),
-            estimates: self.lanes.iter().map(|lane| lane.figures[index]).collect(),
+            estimates: self.lanes.iter().map(|lane| lane.metrics[index]).collect(),
             best: self.lanes.iter().map(|lane| lane.best[index]).collect(),
             percentiles: Vec::new(),
             is_requested: false,

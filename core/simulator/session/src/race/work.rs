@@ -94,7 +94,7 @@ impl WorkCounts {
         if view.over {
             work.with_final_metrics(&|key| world.metric(key))
         } else {
-            Self { safety_violated: view.broken.is_some().into(), ..work }
+            Self { safety_violated: view.violation.is_some().into(), ..work }
         }
     }
 

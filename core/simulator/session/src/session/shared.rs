@@ -29,9 +29,9 @@ pub struct BranchTree {
     /// All branches, of which the first is the root. Invariant: not empty.
     pub branches: Vec<SharedBranch>,
     /// The index of the current branch.
-    pub present: usize,
+    pub current: usize,
     /// The index of the branch that the current one is compared with.
-    pub beside: Option<usize>,
+    pub compared: Option<usize>,
 }
 
 /// One branch of a [`BranchTree`].
@@ -53,8 +53,8 @@ impl BranchTree {
     pub fn single_branch(inputs: Vec<Step>) -> Self {
         Self {
             branches: vec![SharedBranch { inputs, ..SharedBranch::default() }],
-            present: 0,
-            beside: None,
+            current: 0,
+            compared: None,
         }
     }
 }
@@ -145,8 +145,8 @@ impl Session {
         });
         BranchTree {
             branches: branches.collect(),
-            present: self.current,
-            beside: self.compared_branch().map(index_of),
+            current: self.current,
+            compared: self.compared_branch().map(index_of),
         }
     }
 
@@ -209,7 +209,7 @@ impl Session {
             run: session.run_id,
             scenario,
             branches,
-            current: id(tree.present),
+            current: id(tree.current),
             position,
         });
 
@@ -221,7 +221,7 @@ impl Session {
             );
             return Err(Problem { path: "at".to_owned(), message });
         }
-        session.compare(tree.beside.map(id));
+        session.compare(tree.compared.map(id));
         Ok(session)
     }
 

@@ -130,9 +130,9 @@ impl Session {
             condition.held = holds_by_state;
 
             if triggers && hit.is_none() {
-                let awaited = condition.predicate.awaited_events();
+                let awaited = condition.predicate.event_category();
                 let is_relevant = |event: &&Event| match awaited {
-                    Some(awaited) => awaited.intersects(EventCategories::from_event(event)),
+                    Some(awaited) => awaited.matches(event),
                     None => !matches!(
                         event.kind,
                         EventKind::MessageSent { .. } | EventKind::MessageDelivered { .. }

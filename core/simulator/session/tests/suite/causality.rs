@@ -77,7 +77,7 @@ fn an_election_leads_back_to_the_crash_of_the_leader() {
     // `how` is the kind of causal link: here, a timer expired because messages stopped. `beside` is
     // a contributing cause that the chain does not follow.
     let silence = chain.links.iter().find(|link| link.how == EdgeKind::Silence).unwrap();
-    let (edge, last_received) = silence.beside.unwrap();
+    let (edge, last_received) = silence.contributing.unwrap();
     assert_eq!(edge, EdgeKind::LastHeard);
     let last = &session.trace().get(last_received).unwrap().kind;
     assert!(matches!(
@@ -101,7 +101,7 @@ fn a_lost_vote_leads_back_to_the_script() {
         // An obstacle is an earlier event that prevented the delivery.
         assert_eq!(chain.links[0].how, EdgeKind::Obstacle);
         assert!(matches!(kinds(&session, &chain).last(), Some(EventKind::NetworkCut { .. })));
-        assert!(matches!(chain.links[0].beside, Some((EdgeKind::Cause, _))));
+        assert!(matches!(chain.links[0].contributing, Some((EdgeKind::Cause, _))));
     }
     let count = session.trace().iter().filter(|event| is_lost(event)).count();
     assert!(count > 0, "no vote is lost");

@@ -127,11 +127,11 @@ fn random_fault_script(seed: u64, nodes: u8) -> Vec<Step> {
             25 => Input::SplitVote(All::All),
             26 => Input::SetReplicas {
                 voters: vec!["n1".into(), "n2".into(), "n4".into()],
-                way: MembershipMethod::Single,
+                mode: MembershipMethod::Single,
             },
             _ => {
                 let voters = (1..=1 + rng.below(5)).map(|number| format!("n{number}")).collect();
-                Input::SetReplicas { voters, way: MembershipMethod::Joint }
+                Input::SetReplicas { voters, mode: MembershipMethod::Joint }
             }
         };
         steps.push(Step { at, input });
@@ -141,7 +141,7 @@ fn random_fault_script(seed: u64, nodes: u8) -> Vec<Step> {
     let all_voters = (1..=5).map(|number| format!("n{number}"));
     steps.push(Step {
         at: repair_time,
-        input: Input::SetReplicas { voters: all_voters.collect(), way: MembershipMethod::Joint },
+        input: Input::SetReplicas { voters: all_voters.collect(), mode: MembershipMethod::Joint },
     });
     steps.push(Step { at: repair_time, input: Input::Heal(All::All) });
     let controls = (1..=5).map(|number| format!("n{number}"));

@@ -46,7 +46,7 @@ script: [{{at: 1ms, timeout: n1}}, {{at: {}}}]
     }
 
     fn violated_invariant(&self) -> Option<Invariant> {
-        self.view.broken.map(|violation| violation.invariant)
+        self.view.violation.map(|violation| violation.invariant)
     }
 
     fn first_disk_event(&self, predicate: fn(DiskEvent) -> bool) -> Option<&Event> {
@@ -71,7 +71,7 @@ fn without_checksums_a_corrupted_entry_violates_log_matching() {
     assert_eq!(run.violated_invariant(), Some(Invariant::LogMatching));
     // The node accepted one corrupted entry.
     assert_eq!(run.view.control[1].disk_misread, 1);
-    let index = run.view.broken.unwrap().index.0;
+    let index = run.view.violation.unwrap().index.0;
     assert!(
         run.trace
             .iter()
@@ -266,7 +266,7 @@ fn only_ignoring_or_truncating_corruption_violates_safety() {
             let mut world =
                 World::new(&fault_scenario(*seed, checksums, ", corrupt_disk: 3", "")).unwrap();
             world.run(Time::NEVER, &mut ());
-            world.view().broken.is_some()
+            world.view().violation.is_some()
         };
         let seeds: Vec<_> = (0..24).filter(violates_safety).collect();
         assert_eq!(seeds.is_empty(), is_safe, "{checksums}: {seeds:?}");

@@ -148,7 +148,7 @@ services:
     );
     // The zone has 2 pods, this pod (`own`) adds 1, and the emptiest zone (`least`) has 1.
     assert!(
-        matches!(reason(1), Reason::Skew { count: 2, own: 1, least: 1, max_skew: 1, .. }),
+        matches!(reason(1), Reason::Skew { count: 2, incoming: 1, minimum: 1, max_skew: 1, .. }),
         "{:?}",
         reason(1)
     );

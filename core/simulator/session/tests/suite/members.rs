@@ -68,7 +68,7 @@ fn learner_can_be_promoted_and_the_leader_removed() {
     assert!(leaders_elected == 2);
     session.seek(Time(60_000_000));
     assert_eq!(session.view().tally.completed, 100);
-    let safety_violation = session.view().broken;
+    let safety_violation = session.view().violation;
     assert_eq!(safety_violation, None);
 }
 
@@ -98,7 +98,7 @@ fn invalid_membership_and_read_inputs_are_rejected() {
         (Input::Promote("n2".into()), "votes already"),
         (Input::Promote("n4".into()), "there is no control node"),
         (Input::RemoveMember("n4".into()), "there is no control node"),
-        (Input::ReadAs { node: "n1".into(), way: ControlReadMode::Lease }, "there are no leases"),
+        (Input::ReadAs { node: "n1".into(), mode: ControlReadMode::Lease }, "there are no leases"),
     ] {
         let message = session.check_input(&input).unwrap_err().0;
         assert!(message.contains(expected), "{message}");
@@ -119,7 +119,7 @@ fn read(
     node: &str,
     mode: ControlReadMode,
 ) -> (Option<ReadRule>, Option<bool>) {
-    let events = act_and_run_one_second(session, Input::ReadAs { node: node.into(), way: mode });
+    let events = act_and_run_one_second(session, Input::ReadAs { node: node.into(), mode });
     let rule = events.iter().find_map(|event| match &event.kind {
         EventKind::Consensus { note: decision_reason } => match **decision_reason {
             Why::ReadConfirmed { rule, .. } => Some(rule),

@@ -78,7 +78,7 @@ fn each_mistake_example_fails_only_with_its_mistake() {
             );
             let corrected = scenario.with(&[(&format!("control.{key}.mistake"), "none")]).unwrap();
             // `broken` is the run's first safety violation, if any.
-            match view.broken {
+            match view.violation {
                 Some(violation) => assert!(
                     mistake.breaks.contains(&violation.invariant),
                     "{}: {violation:?}",
@@ -90,7 +90,7 @@ fn each_mistake_example_fails_only_with_its_mistake() {
                     mistake.key
                 ),
             }
-            assert_eq!(run(&corrected).0.broken, None, "{}", mistake.key);
+            assert_eq!(run(&corrected).0.violation, None, "{}", mistake.key);
         }
     }
 }
@@ -105,7 +105,7 @@ fn the_scheduler_finishes_every_task_once_under_each_protocol() {
         let view = run(&scenario.with_protocols(&[ControlPolicy::new(key).unwrap()])).0;
         assert_eq!(view.tally.arrived, 94, "{key}");
         assert_eq!(view.tally.completed, 94, "{key}");
-        assert_eq!(view.broken, None, "{key}");
+        assert_eq!(view.violation, None, "{key}");
     }
 }
 
@@ -192,9 +192,9 @@ fn a_leader_in_the_minority_is_not_taken_for_its_successor() {
 #[test]
 fn only_the_lease_without_an_allowance_overlaps() {
     let lanes = final_view_per_protocol("protocols-slow-clock");
-    assert!(!lanes[0].metrics.probe.unwrap().broken);
-    assert!(lanes[1].metrics.probe.unwrap().broken);
-    let violations: Vec<_> = lanes.iter().map(|view| Some(view.broken?.invariant)).collect();
+    assert!(!lanes[0].metrics.probe.unwrap().has_violation);
+    assert!(lanes[1].metrics.probe.unwrap().has_violation);
+    let violations: Vec<_> = lanes.iter().map(|view| Some(view.violation?.invariant)).collect();
     assert_eq!(violations, [None, Some(Invariant::OneLease)]);
 }
 
@@ -306,7 +306,7 @@ fn a_lone_commit_that_never_reached_the_disk_breaks_nothing() {
             events.iter().any(|event| matches!(event, EventKind::ReplicaCrashed { lost: 1.. })),
             "{control}"
         );
-        assert_eq!(view.broken, None, "{control}");
+        assert_eq!(view.violation, None, "{control}");
         assert_eq!(view.metrics.probe.unwrap().lost, 0, "{control}");
     }
 }

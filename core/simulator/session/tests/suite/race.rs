@@ -47,7 +47,7 @@ fn race(scenario: &Scenario, settings: &[Setting], seeds: u32) -> Table {
 /// of `RACE_METRICS`.
 fn metric_mean(table: &Table, lane: usize, key: &str) -> f64 {
     let index = RACE_METRICS.iter().position(|metric| metric.key == key).unwrap();
-    table.lanes[lane].figures[index].unwrap().mean
+    table.lanes[lane].metrics[index].unwrap().mean
 }
 
 /// Runs one lane outside a race.
@@ -125,7 +125,7 @@ fn every_lane_is_as_if_it_ran_alone() {
 
                 let metrics = world.metrics();
                 let task_counts = world.tally();
-                for (metric, estimate) in RACE_METRICS.iter().zip(&lane.figures) {
+                for (metric, estimate) in RACE_METRICS.iter().zip(&lane.metrics) {
                     let value = metric.measure(&world, &metrics, &task_counts);
                     assert_eq!(
                         estimate.map(|estimate| estimate.mean),
@@ -146,7 +146,7 @@ fn identical_lanes_never_diverge_and_none_is_best() {
     let table =
         race(&scenario, &[parse_setting("as-is").unwrap(), parse_setting("as-is").unwrap()], 2);
     let [first, second] = &table.lanes[..] else { panic!("two lanes") };
-    assert_eq!(&first.figures, &second.figures);
+    assert_eq!(&first.metrics, &second.metrics);
     assert_eq!(first.fingerprint, second.fingerprint);
     assert!(!first.best.iter().chain(&second.best).any(|best| *best));
     // `paired` compares each task with the first lane's, and `parted` is the first divergence from
@@ -155,8 +155,8 @@ fn identical_lanes_never_diverge_and_none_is_best() {
     assert_eq!(paired.difference.interval, Some([0.0, 0.0]));
     assert_eq!(paired.faster, 0);
     assert_eq!(paired.slower, 0);
-    assert_eq!(&first.parted, &None);
-    assert_eq!(&second.parted, &None);
+    assert_eq!(&first.first_difference, &None);
+    assert_eq!(&second.first_difference, &None);
     assert_eq!(first.paired, None);
 }
 
@@ -172,7 +172,7 @@ fn paired_comparison_shows_the_convoy_effect() {
     let equally_fast = paired.alike;
     assert_eq!(equally_fast, 0);
     assert_eq!(paired.slower, 1);
-    let divergence = table.lanes[1].parted.clone().unwrap();
+    let divergence = table.lanes[1].first_difference.clone().unwrap();
     assert_eq!(divergence.difference.at, Time::ZERO);
     // `here` is this lane's action, and `first` the first lane's.
     assert_eq!(divergence.here.as_str(), "starts P2 on cpu");
@@ -215,7 +215,7 @@ fn pairing_narrows_the_confidence_interval() {
     assert_eq!(table.seeds, 20);
     let width = |interval: Option<[f64; 2]>| interval.map(|[low, high]| high - low).unwrap();
     // Metric 2 is the mean turnaround.
-    let mean = |lane: usize| table.lanes[lane].figures[2].unwrap();
+    let mean = |lane: usize| table.lanes[lane].metrics[2].unwrap();
     let paired = table.lanes[1].paired.unwrap().difference;
     assert!(
         (mean(1).mean - mean(0).mean - paired.mean).abs() < 1e-9,

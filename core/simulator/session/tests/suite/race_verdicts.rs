@@ -118,7 +118,7 @@ fn every_requested_metric_has_one_row() {
     let results = race.run_for_report(&requested, &Default::default(), false, &|_| ()).unwrap();
     assert_eq!(results.rows().len(), RACE_METRICS.len());
 
-    let text = export::race::text_of_results(&scenario, &results);
+    let text = export::race::text(&scenario, &results);
     for metric in RACE_METRICS {
         assert!(text.contains(&format!("\n{}  ", metric.name)), "{}\n{text}", metric.key);
     }
@@ -262,6 +262,6 @@ fn no_lane_wins_on_nines_against_one_that_was_never_down() {
     assert_eq!(table.lanes[2].mean("availability_downtime"), Some(0.0));
     assert!(table.lanes.iter().all(|lane| !lane.best[nines]));
 
-    let estimates: Vec<_> = table.lanes.iter().map(|lane| lane.figures[nines]).collect();
+    let estimates: Vec<_> = table.lanes.iter().map(|lane| lane.metrics[nines]).collect();
     assert_eq!(RACE_METRICS[nines].mark_best_lanes(&estimates, &table.shortfalls()), [false; 3]);
 }

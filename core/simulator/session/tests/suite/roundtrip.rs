@@ -252,9 +252,8 @@ fn control_plane_input() -> impl Strategy<Value = Input> {
         text().prop_map(Input::AddLearner),
         text().prop_map(Input::Promote),
         text().prop_map(Input::RemoveMember),
-        (text(), read).prop_map(|(node, mode)| Input::ReadAs { node, way: mode }),
-        (vec(text(), 0..3), mode)
-            .prop_map(|(voters, mode)| Input::SetReplicas { voters, way: mode }),
+        (text(), read).prop_map(|(node, mode)| Input::ReadAs { node, mode }),
+        (vec(text(), 0..3), mode).prop_map(|(voters, mode)| Input::SetReplicas { voters, mode }),
         proptest::sample::select(vec![
             Input::SplitVote(All::All),
             Input::AlignTimers(All::All),
@@ -500,8 +499,8 @@ fn branches() -> impl Strategy<Value = BranchTree> {
                 .filter(|compared| *compared != current);
             BranchTree {
                 branches: all_fields.into_iter().enumerate().map(branch).collect(),
-                present: current,
-                beside: compared,
+                current: current,
+                compared: compared,
             }
         },
     )
@@ -568,9 +567,9 @@ fn invalid_branch_trees_are_refused() {
     );
 
     let index_error = "branch, beside: two of 3 branches were expected, counted from 0";
-    assert_eq!(decode_error(&|link| link.tree.present = 3), index_error);
+    assert_eq!(decode_error(&|link| link.tree.current = 3), index_error);
     // `beside` is the index of the branch that the current one is compared with.
-    assert_eq!(decode_error(&|link| link.tree.beside = Some(0)), index_error);
+    assert_eq!(decode_error(&|link| link.tree.compared = Some(0)), index_error);
 
     let many =
         |link: &mut RunLink| link.tree.branches.extend(vec![link.tree.branches[1].clone(); 20]);

@@ -112,7 +112,7 @@ fn sandbox_reproduces_figure_8() {
     act(session, "restart: n1");
     wait(session, 2_000);
     assert_eq!(terms(session), [2; 5], "part d");
-    assert_eq!(session.view().broken, None);
+    assert_eq!(session.view().violation, None);
     assert_replays(session);
 }
 
@@ -247,7 +247,7 @@ fn delayed_messages_arrive_a_second_later() {
         let times: Vec<_> = arrivals.map(|event| event.at).collect();
         assert_eq!(times, [due + Duration::SECOND], "{protocol}");
         assert!(session.check_input(&delay).is_err(), "{protocol}");
-        assert_eq!(session.view().broken, None, "{protocol}");
+        assert_eq!(session.view().violation, None, "{protocol}");
         assert_replays(session);
     }
 }

@@ -24,11 +24,15 @@ pub enum EventCategory {
     Violation,
     /// A node crashes.
     Crash,
+    /// A crashed node starts again.
+    Restart,
+    /// A follower of Raft erases entries of its log that its leader does not have.
+    Overwrite,
 }
 
 impl EventCategory {
     /// All categories.
-    pub const ALL: [Self; 8] = [
+    pub const ALL: [Self; 10] = [
         Self::Election,
         Self::LeaderChange,
         Self::Commit,
@@ -37,7 +41,12 @@ impl EventCategory {
         Self::DeadlineMiss,
         Self::Violation,
         Self::Crash,
+        Self::Restart,
+        Self::Overwrite,
     ];
+
+    /// The categories to which the timeline can jump, and for which a recorded story waits.
+    pub const LANDMARKS: [Self; 8] = *Self::ALL.first_chunk().expect("there are more categories");
 
     /// Returns the category's name in predicates (the conditions of breakpoints).
     pub fn name(self) -> &'static str {
@@ -50,6 +59,8 @@ impl EventCategory {
             Self::DeadlineMiss => "deadline miss",
             Self::Violation => "violation",
             Self::Crash => "crash",
+            Self::Restart => "restart",
+            Self::Overwrite => "overwrite",
         }
     }
 
@@ -63,8 +74,7 @@ impl EventCategory {
     }
 }
 
-/// A set of event categories. It also holds the categories that the released enum
-/// [`EventCategory`] cannot gain, which are its constants.
+/// A set of event categories.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 pub struct EventCategories(u16);
 
@@ -75,30 +85,16 @@ impl From<EventCategory> for EventCategories {
 }
 
 impl EventCategories {
-    /// A crashed node starts again.
-    pub const RESTART: Self = Self(1 << EventCategory::ALL.len());
-    /// A follower of Raft erases entries of its log that its leader does not have.
-    pub const OVERWRITE: Self = Self(Self::RESTART.0 << 1);
-
-    /// Returns each name that may follow `on` in a predicate, with its category.
-    pub(super) fn named() -> Vec<(&'static str, Self)> {
-        let mut named = Vec::new();
-        for category in EventCategory::ALL {
-            named.push((category.name(), category.into()));
-        }
-        named.push(("restart", Self::RESTART));
-        named.push(("overwrite", Self::OVERWRITE));
-        named
-    }
-
     /// Returns the categories of `event`. A late completion has two.
     pub fn from_event(event: &Event) -> Self {
         let kinds: &[EventCategory] = match &event.kind {
-            EventKind::NodeRestarted { .. } | EventKind::ReplicaRestarted => return Self::RESTART,
+            EventKind::NodeRestarted { .. } | EventKind::ReplicaRestarted => {
+                &[EventCategory::Restart]
+            }
             EventKind::Consensus { note }
                 if matches!(**note, Why::AppendAccepted { cut_after: Some(_), .. }) =>
             {
-                return Self::OVERWRITE;
+                &[EventCategory::Overwrite]
             }
             EventKind::Consensus { .. } | EventKind::Protocol { .. } => {
                 let protocol_decision = event.kind.milestone();
@@ -133,11 +129,6 @@ impl EventCategories {
 
     /// Returns whether the set contains `category`.
     pub fn contains(self, category: EventCategory) -> bool {
-        self.intersects(category.into())
-    }
-
-    /// Returns whether the two sets have a category in common.
-    pub fn intersects(self, other: Self) -> bool {
-        self.0 & other.0 != 0
+        self.0 & category.bit() != 0
     }
 }

@@ -15,7 +15,7 @@
 //!                     | "control nodes" [STATE]
 //! ```
 
-use super::category::EventCategories;
+use super::category::EventCategory;
 use super::facts::{NodeGauge, NodeGroup, NodeState, TaskState};
 use super::token::{Token, TokenKind, UNITS, apply_unit, tokenize};
 use super::{Comparison, Condition, Name, ParseError, Quantity, canonical_metric_key};
@@ -114,9 +114,10 @@ impl Parser {
         Ok(if negated { Condition::Not(Box::new(condition)) } else { condition })
     }
 
-    fn event_category(&mut self) -> ParseResult<EventCategories> {
+    fn event_category(&mut self) -> ParseResult<EventCategory> {
         let mut names = Vec::new();
-        for (name, category) in EventCategories::named() {
+        for category in EventCategory::ALL {
+            let name = category.name();
             let start = self.next;
             if name.split(' ').all(|word| self.take(word)) {
                 return Ok(category);

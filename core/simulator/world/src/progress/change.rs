@@ -23,7 +23,8 @@ pub struct StuckChange {
     /// The longest wait that the scenario's timeouts and delays alone can explain.
     pub bound: Duration,
     /// Whether liveness is violated, because no fault explains the wait.
-    pub broken: bool,
+    #[serde(rename = "broken")]
+    pub is_violation: bool,
     /// An English sentence that summarises the other fields.
     pub sentence: String,
 }

@@ -103,7 +103,8 @@ pub struct ControlCounts {
     /// The index of the last log entry that any node has applied.
     pub entries: u64,
     /// The number of safety violations.
-    pub broken: u64,
+    #[serde(rename = "broken")]
+    pub violations: u64,
     /// Microseconds in which no leader served, or only paused ones. A leader that is cut off counts
     /// until it steps down.
     pub leaderless_us: u64,

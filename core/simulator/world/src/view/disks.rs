@@ -20,5 +20,6 @@ pub struct DiskMetrics {
     /// Tasks that were recorded as done with a corrupted result.
     pub wrong_results: u64,
     /// The number of safety violations.
-    pub broken: u64,
+    #[serde(rename = "broken")]
+    pub violations: u64,
 }

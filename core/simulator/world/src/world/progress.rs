@@ -207,7 +207,7 @@ impl World {
                 .unwrap_or_default(),
             bound,
             // Liveness is violated if no active fault explains the delay.
-            broken: late.is_some() && fault.is_none(),
+            is_violation: late.is_some() && fault.is_none(),
             sentence: String::new(),
         };
         unfinished.sentence = unfinished.describe(&format_in_whole_millis(since));

@@ -59,7 +59,7 @@ fn a_lost_vote_elects_two_leaders_in_one_term() {
     assert!(trace.iter().any(|event| matches!(event.kind, EventKind::DiskForgot { writes: 1.. })));
     // The view shows the same violation, and the writes that each control-plane replica lost.
     let view = world.view();
-    assert_eq!(view.broken, Some(violation));
+    assert_eq!(view.violation, Some(violation));
     assert_eq!(view.broken_at, Some(event.seq));
     assert_eq!(
         view.control.iter().map(|node| node.disk_forgot > 0).collect::<Vec<_>>(),
@@ -112,7 +112,7 @@ until: 20s
     for seed in 0..60 {
         assert_eq!(run(&scenario(seed, "")).0.violation(), None, "seed {seed}");
         let (world, _) = run(&scenario(seed, ", lying_disk: 2"));
-        violated.extend(world.view().broken.map(|violation| violation.invariant));
+        violated.extend(world.view().violation.map(|violation| violation.invariant));
     }
     assert!(violated.contains(&Invariant::LeaderCompleteness), "{violated:?}");
     assert!(violated.len() > 1, "{violated:?}");

@@ -301,6 +301,7 @@ pub fn is_time_sharing(queue: &QueuePolicy) -> bool {
         remaining: Duration::SECOND,
         done: Duration::ZERO,
         left: RemainingWork::new(Duration::SECOND),
+        class: switchyard::ids::ClassId(0),
         priority: 0,
         deadline: Time::ZERO + Duration::SECOND,
         weight: 1,

@@ -78,7 +78,7 @@ fn goals(scene: &Scene, state: &GameState) -> Html {
     let now = if state.win.is_some() { state.game.now() } else { scene.frame.view.now };
     let reached_count = grade.reached.iter().filter(|at| **at <= now).count();
     let broken =
-        grade.broken.filter(|(_, at)| *at <= now).map(|(index, _)| file.reach.len() + index);
+        grade.violation.filter(|(_, at)| *at <= now).map(|(index, _)| file.reach.len() + index);
 
     let items = file.goals().enumerate().map(|(index, goal)| {
         let (mark, status) = if index < reached_count || state.win.is_some() {

@@ -3,12 +3,12 @@
 
 use super::{JobTable, JobsRequest, SettingField};
 use serde::{Deserialize, Serialize};
+use switchyard_api::jobs::SchedulingMethod;
 use switchyard_api::jobs::question::{OpenRule, Question, RuleKind};
 use switchyard_api::jobs::table::format_micros;
-use switchyard_api::jobs::{Discipline, SchedulingMethod};
 
 /// The method of the example, and of a question that names none.
-pub const DEFAULT_METHOD: SchedulingMethod = SchedulingMethod::Basic(Discipline::Srtf);
+pub const DEFAULT_METHOD: SchedulingMethod = SchedulingMethod::Srtf;
 
 /// The keys under which drafts store the kinds of open rules.
 const RULE_KEYS: [(RuleKind, &str); 9] = [
@@ -47,7 +47,7 @@ impl Demands {
     pub fn charts(&self) -> Vec<(SchedulingMethod, Option<&str>)> {
         let mut charts = Vec::new();
         for method in self.methods.iter().filter_map(|key| SchedulingMethod::from_key(key)) {
-            if method == SchedulingMethod::Basic(Discipline::RoundRobin) && self.quanta.len() > 1 {
+            if method == SchedulingMethod::RoundRobin && self.quanta.len() > 1 {
                 charts.extend(self.quanta.iter().map(|quantum| (method, Some(quantum.as_str()))));
             } else {
                 charts.push((method, None));
@@ -132,12 +132,12 @@ impl JobTable {
         }
 
         for key in &mut self.demands.methods {
-            if key == Discipline::Priority.key() {
-                Discipline::PreemptivePriority.key().clone_into(key);
+            if key == SchedulingMethod::Priority.key() {
+                SchedulingMethod::PreemptivePriority.key().clone_into(key);
             }
         }
-        if self.method == SchedulingMethod::Basic(Discipline::Priority) {
-            self.method = SchedulingMethod::Basic(Discipline::PreemptivePriority);
+        if self.method == SchedulingMethod::Priority {
+            self.method = SchedulingMethod::PreemptivePriority;
         }
     }
 

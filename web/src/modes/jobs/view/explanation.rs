@@ -3,7 +3,7 @@
 use crate::state::Scene;
 use switchyard_api::jobs::practice::{GanttSlots, JobState, QueueSnapshot, RankedJob};
 use switchyard_api::jobs::table::format_micros;
-use switchyard_api::jobs::{Discipline, JobSet, SchedulingMethod};
+use switchyard_api::jobs::{JobSet, SchedulingMethod};
 use switchyard_view::numbers::format_trimmed;
 use switchyard_view::text::Text;
 use yew::{Html, html};
@@ -120,27 +120,15 @@ fn rule_texts(job_set: &JobSet, method: SchedulingMethod) -> [Text; 2] {
         SchedulingMethod::Feedback => [Text::PracticeLevel, Text::PracticeRuleMlfq],
         SchedulingMethod::Multilevel => [Text::PracticeLevel, Text::PracticeRuleMlq],
         SchedulingMethod::Lrtf => [Text::QueueKeyRemaining, Text::PracticeRuleLrtf],
-        SchedulingMethod::Basic(Discipline::Fcfs) => {
-            [Text::QueueKeyArrived, Text::PracticeRuleFcfs]
-        }
-        SchedulingMethod::Basic(Discipline::Sjf) => {
-            [by_burst(Text::QueueKeyLength), Text::PracticeRuleSjf]
-        }
-        SchedulingMethod::Basic(Discipline::Srtf) => {
-            [by_burst(Text::QueueKeyRemaining), Text::PracticeRuleSrtf]
-        }
-        SchedulingMethod::Basic(Discipline::RoundRobin) if job_set.settings.rules.arrival_first => {
+        SchedulingMethod::Fcfs => [Text::QueueKeyArrived, Text::PracticeRuleFcfs],
+        SchedulingMethod::Sjf => [by_burst(Text::QueueKeyLength), Text::PracticeRuleSjf],
+        SchedulingMethod::Srtf => [by_burst(Text::QueueKeyRemaining), Text::PracticeRuleSrtf],
+        SchedulingMethod::RoundRobin if job_set.settings.arrival_first => {
             [Text::QueueKeyJoined, Text::PracticeRuleRr]
         }
-        SchedulingMethod::Basic(Discipline::RoundRobin) => {
-            [Text::QueueKeyJoined, Text::PracticeRuleRrAfter]
-        }
-        SchedulingMethod::Basic(Discipline::Priority) => {
-            [Text::ScorePriority, Text::PracticeRulePriority]
-        }
-        SchedulingMethod::Basic(Discipline::PreemptivePriority) => {
-            [Text::ScorePriority, Text::PracticeRulePreemptive]
-        }
-        SchedulingMethod::Basic(Discipline::Edf) => [Text::QueueKeyDeadline, Text::PracticeRuleEdf],
+        SchedulingMethod::RoundRobin => [Text::QueueKeyJoined, Text::PracticeRuleRrAfter],
+        SchedulingMethod::Priority => [Text::ScorePriority, Text::PracticeRulePriority],
+        SchedulingMethod::PreemptivePriority => [Text::ScorePriority, Text::PracticeRulePreemptive],
+        SchedulingMethod::Edf => [Text::QueueKeyDeadline, Text::PracticeRuleEdf],
     }
 }

@@ -4,16 +4,16 @@
 use super::{button, setting_summary, settings, short_and_full_name};
 use crate::modes::jobs::state::{Demands, JobTable, JobsRequest, SettingField, chart_request};
 use crate::state::{Command, Scene};
+use switchyard_api::jobs::SchedulingMethod;
 use switchyard_api::jobs::question::RuleKind;
 use switchyard_api::jobs::table::format_micros;
-use switchyard_api::jobs::{Discipline, SchedulingMethod};
 use switchyard_view::text::{Lang, Text};
 use yew::{Html, SubmitEvent, html};
 
 /// Renders the rules of the chart, and a button for each chart if the question asks for several.
 pub(super) fn in_force(scene: &Scene, jobs: &JobTable) -> Html {
     let charts = jobs.shown_demands().map(Demands::charts).unwrap_or_default();
-    let quantum = format_micros(jobs.settings.rules.quantum.0);
+    let quantum = format_micros(jobs.settings.quantum.0);
     let chart_button = |(index, (method, asked)): (usize, &(SchedulingMethod, Option<&str>))| {
         let mut label = scene.translate(short_and_full_name(*method)[0]).to_owned();
         if let Some(asked) = asked {
@@ -111,11 +111,9 @@ fn field_form(scene: &Scene, jobs: &JobTable, kind: RuleKind, field: SettingFiel
 fn describe_rules(jobs: &JobTable, lang: Lang) -> String {
     let JobTable { method, settings, .. } = jobs;
     let mut parts = vec![method.name(lang).to_owned(), setting_summary(lang, *method, settings)];
-    let has_quantum_ends = matches!(
-        method,
-        SchedulingMethod::Basic(Discipline::RoundRobin) | SchedulingMethod::Multilevel
-    );
-    if has_quantum_ends && !settings.rules.arrival_first {
+    let has_quantum_ends =
+        matches!(method, SchedulingMethod::RoundRobin | SchedulingMethod::Multilevel);
+    if has_quantum_ends && !settings.arrival_first {
         parts.push(lang.translate(Text::JobsTiesAfter).to_owned());
     }
     parts.push(if settings.context_switch.is_zero() {

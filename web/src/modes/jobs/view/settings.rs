@@ -5,7 +5,7 @@ use crate::modes::jobs::input::setting_label_and_error;
 use crate::modes::jobs::state::{JobTable, JobsRequest, SettingField};
 use crate::state::{Command, Scene, filter_callback};
 use crate::widgets::setting::select;
-use switchyard_api::jobs::{Discipline, JobSet, SchedulingMethod};
+use switchyard_api::jobs::{JobSet, SchedulingMethod};
 use switchyard_api::scenario::AdmissionOrder;
 use switchyard_view::text::Text;
 use web_sys::HtmlInputElement;
@@ -19,26 +19,24 @@ pub(super) fn settings(
     set: &JobSet,
     methods: &[SchedulingMethod],
 ) -> Html {
-    let has = |discipline| {
-        methods.contains(&SchedulingMethod::Basic(discipline)) && discipline.applies_to(&set.jobs)
-    };
+    let has = |discipline| methods.contains(&discipline) && discipline.applies_to(&set.jobs);
     let settings = &jobs.settings;
     let has_fixed_levels = methods.contains(&SchedulingMethod::Multilevel);
 
     html! {
         <div class="jobs-rules">
-            if has(Discipline::RoundRobin) {
+            if has(SchedulingMethod::RoundRobin) {
                 { field(scene, jobs, SettingField::Quantum) }
             }
-            if has(Discipline::RoundRobin) || has_fixed_levels {
-                { chooser(scene, "jobs-ties", [Text::JobsTies, Text::JobsTiesBefore, Text::JobsTiesAfter], !settings.rules.arrival_first,
+            if has(SchedulingMethod::RoundRobin) || has_fixed_levels {
+                { chooser(scene, "jobs-ties", [Text::JobsTies, Text::JobsTiesBefore, Text::JobsTiesAfter], !settings.arrival_first,
                     |after| JobsRequest::ArrivalFirst(!after)) }
             }
-            if has(Discipline::Priority) || has(Discipline::PreemptivePriority) || settings.admits_by_priority() {
-                { chooser(scene, "jobs-larger", [Text::JobsPriorityDirection, Text::JobsSmaller, Text::JobsLarger], settings.rules.larger_first,
+            if has(SchedulingMethod::Priority) || has(SchedulingMethod::PreemptivePriority) || settings.admits_by_priority() {
+                { chooser(scene, "jobs-larger", [Text::JobsPriorityDirection, Text::JobsSmaller, Text::JobsLarger], settings.larger_first,
                     JobsRequest::LargerPriorityFirst) }
             }
-            if has(Discipline::PreemptivePriority) && jobs.practice.is_none() {
+            if has(SchedulingMethod::PreemptivePriority) && jobs.practice.is_none() {
                 { chooser(scene, "jobs-turns", [Text::JobsEquals, Text::JobsEqualsInOrder, Text::JobsEqualsTakeTurns], settings.equals_take_turns,
                     JobsRequest::EqualsTakeTurns) }
             }
@@ -47,7 +45,7 @@ pub(super) fn settings(
                 { chooser(scene, "jobs-back", [Text::JobsPreempted, Text::JobsKeepsPlace, Text::JobsGoesBack], settings.preempted_to_back,
                     JobsRequest::PreemptedToBack) }
             }
-            if set.has_io() && (has(Discipline::Sjf) || has(Discipline::Srtf)) {
+            if set.has_io() && (has(SchedulingMethod::Sjf) || has(SchedulingMethod::Srtf)) {
                 { chooser(scene, "jobs-burst", [Text::JobsSjfBasis, Text::JobsByWholeJob, Text::JobsByNextBurst], settings.next_burst,
                     JobsRequest::NextBurst) }
             }
@@ -57,7 +55,7 @@ pub(super) fn settings(
             if settings.memory_limit.is_some() {
                 { admission_chooser(scene, settings.admission) }
             }
-            if settings.equals_take_turns && has(Discipline::PreemptivePriority) {
+            if settings.equals_take_turns && has(SchedulingMethod::PreemptivePriority) {
                 <p class="soft">{ scene.translate(Text::JobsTurnsRule) }</p>
             }
             <p class="soft">{ scene.translate(Text::JobsTieBreakNote) }if set.has_io() { { " " }{ scene.translate(Text::JobsIoRules) } }</p>

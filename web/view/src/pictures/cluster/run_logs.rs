@@ -63,7 +63,7 @@ impl<'a> Logs<'a> {
             leader: frame.leader().map(|leader| leader.id.index()),
             violation_range: violation_range(frame),
             has_lost_commits: view
-                .broken
+                .violation
                 .is_some_and(|violation| violation.invariant == Invariant::LeaderCompleteness),
             rows,
         };
@@ -240,7 +240,7 @@ impl<'a> Row<'a> {
 /// entries, the violation names the last one, and the votes for that leader show where its log
 /// ended.
 fn violation_range(frame: &Frame) -> Option<(u64, u64)> {
-    let violation = frame.view.broken.filter(|violation| violation.index > Index::ZERO)?;
+    let violation = frame.view.violation.filter(|violation| violation.index > Index::ZERO)?;
     let trace = frame.trace();
     let end_of_log = |event: &Event| match &event.kind {
         EventKind::Consensus { note: reason } => match **reason {

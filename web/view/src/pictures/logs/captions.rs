@@ -100,7 +100,7 @@ pub fn describe(frame: &Frame, lang: Lang) -> Vec<String> {
 }
 
 fn violation_caption(frame: &Frame, lang: Lang, logs: &Logs) -> Option<StageCaption> {
-    let violation = frame.view.broken?;
+    let violation = frame.view.violation?;
     let vocabulary = Vocabulary::from_view(&frame.view, lang);
     let description = match logs.violation_range {
         Some((first, last)) if logs.has_lost_commits && first < last => {

@@ -112,7 +112,7 @@ fn violation(frame: &Frame, lang: Lang, decree: &DecreeHistory) -> Option<String
             &[&first_value, &first_ballot, &second_value, &second_ballot],
         ));
     }
-    let safety_violation = frame.view.broken?;
+    let safety_violation = frame.view.violation?;
     let name = frame.replica_name(safety_violation.replica);
     Some(lang.translate_with(Text::PaxosCaptionViolation, &[&name]))
 }
@@ -200,7 +200,7 @@ pub fn verdict(frame: &Frame, lang: Lang, decree: &DecreeHistory) -> (Colour, [S
                 rule,
             ],
         ),
-        _ if frame.view.broken.is_some() => {
+        _ if frame.view.violation.is_some() => {
             (Colour::Bad, [lang.translate(Text::PaxosViolated).to_owned(), rule])
         }
         (Some(chosen), ..) => {

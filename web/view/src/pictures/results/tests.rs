@@ -87,7 +87,7 @@ fn only_a_lying_disk_leaves_the_leader_incomplete() {
             .any(|step| matches!(step.input, Input::LyingDisk { writes: 0, .. }));
         match text {
             Text::ResultHonestDisk => is_honest && run.view.tally.completed == 80,
-            _ => !is_honest && format!("{:?}", run.view.broken).contains("LeaderCompleteness"),
+            _ => !is_honest && format!("{:?}", run.view.violation).contains("LeaderCompleteness"),
         }
     });
 }

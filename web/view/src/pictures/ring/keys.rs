@@ -208,7 +208,7 @@ fn picks(policy: &BalancePolicy, nodes: &[NodeState], count: u32) -> Vec<NodeId>
         distance: &|_, _| Duration::ZERO,
         kilometres: &|_, _| None,
         // The candidates' scores are not recorded.
-        why: None,
+        candidates: None,
     };
     let request = |number| Request {
         task: TaskId(0),

@@ -70,7 +70,7 @@ impl Recording {
         let mut triggers = Vec::new();
         for (name, after) in stored.triggers {
             let is_named = |category: &EventCategory| Some(category.name()) == name.as_deref();
-            triggers.push((EventCategory::ALL.into_iter().find(is_named), after));
+            triggers.push((EventCategory::LANDMARKS.into_iter().find(is_named), after));
         }
 
         let scenario = Scenario::parse(&stored.scenario).ok()?;

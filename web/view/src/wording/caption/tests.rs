@@ -184,7 +184,9 @@ fn cluster_captions_match_the_state_and_final_captions_are_unique() {
     let mut endings = Vec::new();
     for (key, _) in builtin::TITLES {
         let scenario = builtin::scenario(key).unwrap();
-        if PictureKind::from_scenario(&scenario) != PictureKind::Cluster {
+        if PictureKind::from_model(&switchyard_api::scenario::model::Model::new(&scenario))
+            != PictureKind::Cluster
+        {
             continue;
         }
 

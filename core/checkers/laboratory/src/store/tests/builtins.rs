@@ -29,7 +29,7 @@ fn each_level_meets_its_guarantee_and_violates_a_stronger_one() {
     }
     let eventual = run_builtin("eventual");
     assert_eq!(verdict_under(&eventual, "monotonic-reads"), No);
-    assert_eq!(&eventual.broken, &None);
+    assert_eq!(&eventual.violated, &None);
     assert!(summary_contains(&eventual, "all replicas are equal"));
 }
 
@@ -87,7 +87,7 @@ fn two_clients_write_under_a_lock_unless_the_resource_checks_tokens() {
         ["resource takes token 3 of B", "resource takes the old token 2 of A"]
     );
     assert_eq!(verdict(&unfenced), No);
-    assert_eq!(&unfenced.broken, &None);
+    assert_eq!(&unfenced.violated, &None);
     assert_eq!(
         marks_containing(&fenced, " of ")[1..],
         ["resource takes token 3 of B", "resource refuses token 2 of A"]
@@ -98,7 +98,7 @@ fn two_clients_write_under_a_lock_unless_the_resource_checks_tokens() {
 
 #[test]
 fn a_late_release_frees_the_lock_of_the_next_holder() {
-    let violation = run_builtin("lock-released-by-another").broken.unwrap();
+    let violation = run_builtin("lock-released-by-another").violated.unwrap();
     assert_eq!(violation.promise, "mutual_exclusion");
     assert_eq!(violation.text.en, "B and C hold the lock at the same time, with valid leases.");
 }
@@ -112,8 +112,8 @@ fn a_leader_that_is_cut_off_has_to_step_down_by_its_own_clock() {
         ["A considers its lease lost", "n1 ends the lease of A"]
     );
     assert_eq!(marks_containing(&with_step_down, "elected").len(), 3);
-    assert_eq!(&with_step_down.broken, &None);
-    assert_eq!(without_step_down.broken.unwrap().text.en, "A and B lead at the same time.");
+    assert_eq!(&with_step_down.violated, &None);
+    assert_eq!(without_step_down.violated.unwrap().text.en, "A and B lead at the same time.");
 }
 
 #[test]
@@ -121,7 +121,7 @@ fn the_permit_of_a_crashed_client_passes_on() {
     let run = run_builtin("semaphore");
     assert_eq!(marks_containing(&run, "lease"), ["n1 ends the lease of A"]);
     assert!(summary_contains(&run, "Permits granted: 4. Most holders at one moment: 2."));
-    assert!(run.broken.is_none());
+    assert!(run.violated.is_none());
 }
 
 #[test]

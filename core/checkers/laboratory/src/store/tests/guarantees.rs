@@ -117,8 +117,8 @@ fn read_repair_updates_a_replica_that_missed_a_write() {
             .run(1)
     };
     // `broken` is the run's violation, and its `promise` names the violated guarantee.
-    assert_eq!(run(false).broken.map(|violation| violation.promise), Some("eventual"));
-    assert!(run(true).broken.is_none());
+    assert_eq!(run(false).violated.map(|violation| violation.promise), Some("eventual"));
+    assert!(run(true).violated.is_none());
     // Marks are the labelled events in the run's diagram.
     assert!(marks_containing(&run(true), "stores").contains(&"n3 stores x = 1".to_owned()));
 }
@@ -134,7 +134,7 @@ fn a_session_guarantee_is_judged_in_the_order_of_the_store() {
     assert_eq!(operation_results(&run, "read"), vec!["1".to_owned()]);
     assert_eq!(verdict(&run), Holds::Yes);
     assert_eq!(
-        run.broken.unwrap().text.en,
+        run.violated.unwrap().text.en,
         "In the store's own order of writes, writes follow reads is broken."
     );
 }

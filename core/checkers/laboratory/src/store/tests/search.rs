@@ -62,10 +62,10 @@ fn releasing_anothers_lock_is_found_from_the_defaults_in_both_styles() {
         let found = hunt(&store_with("release_any"), "", 0..5_000).unwrap();
         assert!(found.storyboard.last().unwrap().en.ends_with("release_any."), "{found:?}");
         let mut shrunk: Store = from_text(&serde_json::to_string(&found.store).unwrap()).unwrap();
-        let violated_property = shrunk.run(found.seed).broken.unwrap().promise;
+        let violated_property = shrunk.run(found.seed).violated.unwrap().promise;
         assert_eq!(violated_property, "mutual_exclusion");
         shrunk.recipe = store_with("none").recipe;
-        assert_eq!(shrunk.run(found.seed).broken, None);
+        assert_eq!(shrunk.run(found.seed).violated, None);
     }
     let election: Store = from_text("recipe: {kind: election, mistake: release_any}").unwrap();
     assert_eq!(election.check().unwrap_err(), "recipe.mistake: expected only with kind: lock");

@@ -257,7 +257,7 @@ fn an_attack_fails_without_the_required_capability() {
 fn only_certificate_expiry_causes_a_violation_without_an_attacker() {
     for (name, ..) in BUILTINS {
         let threat = ThreatScenario { attacker: Attacker::default(), ..builtin(name) };
-        let violation = threat.run(1).broken;
+        let violation = threat.run(1).violated;
         assert_eq!(violation.is_some(), *name == "expired-certificate", "{name}");
     }
 }

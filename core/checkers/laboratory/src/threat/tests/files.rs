@@ -15,7 +15,7 @@ fn every_builtin_is_short_deterministic_and_round_trips() {
             threat
         );
         let recording = threat.run(1);
-        let violated_property = &recording.broken;
+        let violated_property = &recording.violated;
         assert!(violated_property.is_some(), "{name}");
         assert!(recording.messages.len() <= 30, "{name}");
         assert_eq!(recording, threat.run(1));

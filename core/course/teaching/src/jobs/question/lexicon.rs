@@ -1,6 +1,6 @@
 //! The words with which exams and textbooks state the rules of scheduling.
 
-use crate::jobs::{Discipline, SchedulingMethod};
+use crate::jobs::SchedulingMethod;
 use switchyard_base::clock::Duration;
 
 /// The meaning of a token.
@@ -78,14 +78,13 @@ pub enum Kind {
     Not,
 }
 
-pub const FCFS: SchedulingMethod = SchedulingMethod::Basic(Discipline::Fcfs);
-pub const SJF: SchedulingMethod = SchedulingMethod::Basic(Discipline::Sjf);
-pub const SRTF: SchedulingMethod = SchedulingMethod::Basic(Discipline::Srtf);
-pub const ROUND_ROBIN: SchedulingMethod = SchedulingMethod::Basic(Discipline::RoundRobin);
-pub const PRIORITY: SchedulingMethod = SchedulingMethod::Basic(Discipline::Priority);
-pub const PREEMPTIVE_PRIORITY: SchedulingMethod =
-    SchedulingMethod::Basic(Discipline::PreemptivePriority);
-pub const EDF: SchedulingMethod = SchedulingMethod::Basic(Discipline::Edf);
+pub const FCFS: SchedulingMethod = SchedulingMethod::Fcfs;
+pub const SJF: SchedulingMethod = SchedulingMethod::Sjf;
+pub const SRTF: SchedulingMethod = SchedulingMethod::Srtf;
+pub const ROUND_ROBIN: SchedulingMethod = SchedulingMethod::RoundRobin;
+pub const PRIORITY: SchedulingMethod = SchedulingMethod::Priority;
+pub const PREEMPTIVE_PRIORITY: SchedulingMethod = SchedulingMethod::PreemptivePriority;
+pub const EDF: SchedulingMethod = SchedulingMethod::Edf;
 
 /// The phrases of each kind, in lower case and without blanks or hyphens. The longest match wins,
 /// so the phrases of [`Kind::Word`] keep their parts from being misread.

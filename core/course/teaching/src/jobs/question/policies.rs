@@ -128,7 +128,8 @@ impl Reader<'_> {
         }
 
         for preempts in mention.preempts.iter().copied() {
-            let usually_preempts = method.preempts() || method.closest_discipline().key() == "rr";
+            let usually_preempts = method.preempts()
+                || matches!(method, SchedulingMethod::RoundRobin | SchedulingMethod::Lrtf);
             match (method, preempts) {
                 (SJF | SRTF, true) => self.add_method(SRTF),
                 (SJF | SRTF, false) => self.add_method(SJF),
@@ -142,8 +143,7 @@ impl Reader<'_> {
             self.leave_open(RuleKind::PriorityOrder, sentence);
         }
         // The table lacks the column that the policy needs.
-        if [PRIORITY, EDF].contains(&method) && !method.closest_discipline().applies_to(&self.jobs)
-        {
+        if [PRIORITY, EDF].contains(&method) && !method.applies_to(&self.jobs) {
             self.leave_open(RuleKind::Policy, sentence);
         }
     }

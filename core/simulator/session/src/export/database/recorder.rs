@@ -258,7 +258,7 @@ impl Recorder {
     /// batch.
     pub fn add_metrics(&mut self, world: &World) {
         let mut table = Vec::new();
-        metrics::write(&world.metrics().series, world.now(), &mut table)
+        metrics::write(&world.metrics().series, &[], world.now(), &mut table)
             .expect("writing to memory cannot fail");
         for line in String::from_utf8_lossy(&table).lines().skip(1) {
             let [from, to, metric, value] = line.split(',').collect::<Vec<_>>()[..] else {
@@ -330,7 +330,7 @@ fn is_routine(kind: &EventKind) -> bool {
 }
 
 fn attempt_cells(attempt: &Attempt) -> [Cell<'static>; 9] {
-    let candidate_count = attempt.why.among;
+    let candidate_count = attempt.reason.among;
     let (requeued, reason) = attempt.requeued.unzip();
     row![
         attempt.number,

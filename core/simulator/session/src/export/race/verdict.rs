@@ -5,8 +5,8 @@ use crate::export::conclusion::{Conclusion, Win};
 use crate::export::race::cells::{describe_violation, format_cell};
 use crate::export::text_table::{Column, TextTable};
 use crate::race::goals::{LaneGoals, best_lanes};
-use crate::race::results::{SeedEffect, TRIED_SEEDS};
-use crate::race::{Estimate, MetricRow, RaceResults, Table};
+use crate::race::table::{SeedEffect, TRIED_SEEDS};
+use crate::race::{Estimate, MetricRow, Table};
 use serde_json::{Value, json};
 use std::fmt::{Result, Write as _};
 use switchyard_text::Language;
@@ -49,22 +49,22 @@ const PRIORITIES: [&str; 27] = [
 /// lanes are at least `width` wide.
 pub(super) fn write_goals(
     out: &mut String,
-    results: &RaceResults,
+    table: &Table,
     headings: &[String],
     width: usize,
 ) -> Result {
-    let Some(first) = results.goals.first() else { return Ok(()) };
-    let seeds = results.table.seeds as usize;
+    let Some(first) = table.goals.first() else { return Ok(()) };
+    let seeds = table.seeds as usize;
 
-    let mut table = TextTable::new(&[Column::name(0), Column::right(width).gap(2)]);
+    let mut text = TextTable::new(&[Column::name(0), Column::right(width).gap(2)]);
     let title = if seeds > 1 { "goal (mean, and seeds that meet it)" } else { "goal" };
-    table.labelled_row(title, headings.iter().cloned());
+    text.labelled_row(title, headings.iter().cloned());
     for index in 0..first.goal_count() {
         let ExpectationWording { label, bounds, .. } = first.mean(index).wording();
-        let cells = results.goals.iter().map(|lane| goal_cell(lane, index, seeds));
-        table.labelled_row(&format!("{label}: {bounds}"), cells);
+        let cells = table.goals.iter().map(|lane| goal_cell(lane, index, seeds));
+        text.labelled_row(&format!("{label}: {bounds}"), cells);
     }
-    writeln!(out, "{table}")
+    writeln!(out, "{text}")
 }
 
 fn goal_cell(lane: &LaneGoals, index: usize, seeds: usize) -> String {
@@ -196,14 +196,13 @@ fn decided_rows<'a>(table: &Table, rows: &[&'a MetricRow]) -> Vec<&'a MetricRow>
 }
 
 /// Returns the last sentence of the race.
-pub(super) fn conclusion(results: &RaceResults, rows: &[&MetricRow]) -> String {
-    let table = &results.table;
+pub(super) fn conclusion(table: &Table, rows: &[&MetricRow]) -> String {
     let names = table.lanes.iter().map(|lane| lane.setting.name.as_str()).collect();
     let indices = |best: &[bool]| (0..best.len()).filter(|lane| best[*lane]).collect();
     let mut wins = Vec::new();
-    if let Some(first) = results.goals.first() {
+    if let Some(first) = table.goals.first() {
         for index in 0..first.goal_count() {
-            let best = best_lanes(&results.goals, index, &table.shortfalls());
+            let best = best_lanes(&table.goals, index, &table.shortfalls());
             wins.push((first.mean(index).wording().label, indices(&best)));
         }
     }
@@ -221,14 +220,14 @@ pub(super) fn conclusion(results: &RaceResults, rows: &[&MetricRow]) -> String {
 
     // As in a sweep, a violation of safety or liveness counts as a missed goal.
     let mut passing_seed_counts = Vec::new();
-    for (goals, shortfall) in results.goals.iter().zip(table.shortfalls()) {
+    for (goals, shortfall) in table.goals.iter().zip(table.shortfalls()) {
         let has_violation = shortfall.is_some_and(|work| work.has_violation());
         passing_seed_counts.push(if has_violation { 0 } else { goals.passing_seed_count() });
     }
 
     let conclusion = Conclusion::new("lane", names, wins, table.seeds as usize);
     let clauses = conclusion.with_goals(&passing_seed_counts).clauses();
-    match results.seed_effect {
+    match table.seed_effect {
         SeedEffect::Differs => {
             format!("{clauses}; one seed cannot rule out chance, so add --seeds 20.")
         }

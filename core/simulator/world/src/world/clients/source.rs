@@ -165,7 +165,8 @@ impl Task {
             work,
             remaining: work.saturating_sub(done),
             done,
-            left: RemainingWork::with_class(left, self.class),
+            left: RemainingWork::new(left),
+            class: self.class,
             priority: self.attributes.priority,
             deadline: self
                 .attributes

@@ -179,7 +179,7 @@ impl ControlPlane {
         let plane = self.replicated.as_ref().filter(|plane| plane.disks.is_some())?;
         let replicas = self.nodes.iter().filter_map(|node| node.replica.as_ref());
         let down = replicas.filter(|replica| replica.halted).count() as u64;
-        Some(DiskMetrics { down, broken: counts.violations, ..plane.disk_counts })
+        Some(DiskMetrics { down, violations: counts.violations, ..plane.disk_counts })
     }
 
     #[inline(never)]

@@ -283,7 +283,7 @@ impl ControlPlane {
         let Some(plane) = &self.replicated else { return };
         let params = plane.params;
         let initial = plane.initial_ledger.clone();
-        let mistake = plane.protocol.mistake;
+
         let membership = if plane.initial_membership.voters.contains(control) {
             plane.initial_membership
         } else {
@@ -299,9 +299,6 @@ impl ControlPlane {
             membership,
             storage: replica.disk.storage.clone(),
         };
-        let process = replica.process.insert(Process::start(boot, out));
-        if let Some(injected_bug) = mistake {
-            process.break_rule(injected_bug);
-        }
+        replica.process = Some(Process::start(boot, out));
     }
 }

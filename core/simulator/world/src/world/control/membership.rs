@@ -68,7 +68,7 @@ impl World {
         input: &Input,
         sink: &mut AnySink<'_>,
     ) -> bool {
-        if let Input::SetReplicas { voters, way: method } = input {
+        if let Input::SetReplicas { voters, mode: method } = input {
             let voters: ReplicaSet =
                 voters.iter().filter_map(|name| control_index(name).ok()).map(ReplicaId).collect();
             self.ensure_control_nodes(

@@ -96,7 +96,7 @@ impl World {
                     world.step_on_request(node, Request::Read(id), None, sink);
                 }
             }),
-            Input::ReadAs { node, way: method } => self.with_control(node, |world, node| {
+            Input::ReadAs { node, mode: method } => self.with_control(node, |world, node| {
                 let reads = match method {
                     ControlReadMode::Stale => Reads::Local,
                     ControlReadMode::ReadIndex => Reads::ReadIndex,
@@ -220,7 +220,7 @@ impl Sites<'_> {
                 Some(require_disk(name, true, phrase!("is not full", "没有写满")))
             }
             Input::Snapshot(name) | Input::Read(name) => Some(require_healthy(name)),
-            Input::ReadAs { node, way: ControlReadMode::Lease }
+            Input::ReadAs { node, mode: ControlReadMode::Lease }
                 if !self.control_plane.protocol_has_leases() =>
             {
                 Some(require_healthy(node).and(Err(localise!(

@@ -41,7 +41,7 @@ impl Deadline {
             since,
             cause,
             bound: self.bound,
-            broken: false,
+            is_violation: false,
             sentence: String::new(),
         })
     }
@@ -64,7 +64,7 @@ impl World {
         let mut changes = Vec::new();
         for mut change in overdue.into_iter().flatten() {
             change.cause = change.cause.or_else(|| self.obstacle_to_changes());
-            change.broken = change.cause.is_none();
+            change.is_violation = change.cause.is_none();
             change.sentence = change.describe(&format_in_whole_millis(change.since));
             changes.push(change);
         }

@@ -358,7 +358,7 @@ impl Extensions {
             if let MessageBody::Call { item } = &message.envelope.body
                 && message.drop_reason != Some(DropReason::Duplicate)
             {
-                layers[item.left.class().index()].calls_in_flight += 1;
+                layers[item.class.index()].calls_in_flight += 1;
             }
         }
         layers

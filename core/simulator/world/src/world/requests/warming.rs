@@ -156,7 +156,7 @@ impl World {
             rng: &mut Rng::from_key(0, [0, 0]),
             distance: &|_, _| Duration::ZERO,
             kilometres: &|_, _| None,
-            why: None,
+            candidates: None,
         };
 
         let mut shards = vec![Vec::new(); states.len()];

@@ -154,10 +154,14 @@ impl Routing<'_> {
             self.control_plane.choosing_mut(control, route.is_some());
         let mut cx = Context {
             now: self.timeline.now,
-            rng: rng.get_mut(is_restricted, item.left.class()),
+            rng: rng.get_mut(is_restricted, item.class),
             distance: &|a, b| setup.region_latency(a, b),
             kilometres: &|a, b| setup.kilometres(a, b),
-            why: if sink.is_enabled { Some(&mut self.timeline.decisions.candidates) } else { None },
+            candidates: if sink.is_enabled {
+                Some(&mut self.timeline.decisions.candidates)
+            } else {
+                None
+            },
         };
 
         let group = route.map(|route| &self.routes.groups[route.group]);
@@ -432,7 +436,7 @@ impl CandidateList {
             None => NodeState { removed: true, up: false, eligible: false, ..node.clone() },
         };
         let picked = balancer.pick(cx, request, &nodes.iter().map(state).collect::<Vec<_>>());
-        if let Some(candidates) = &mut cx.why {
+        if let Some(candidates) = &mut cx.candidates {
             candidates.retain_mut(|candidate| match &mut candidate.who {
                 CandidateId::Node(node) => self.ids_on(*node).next().map(|id| *node = id).is_some(),
                 _ => true,

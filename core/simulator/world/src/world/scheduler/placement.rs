@@ -108,7 +108,7 @@ impl World {
                 kilometres: &|a, b| setup.kilometres(a, b),
                 // The policy records its candidates here, so that the trace can explain the
                 // decision.
-                why: if sink.is_enabled {
+                candidates: if sink.is_enabled {
                     Some(&mut self.timeline.decisions.candidates)
                 } else {
                     None

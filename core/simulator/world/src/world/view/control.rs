@@ -38,7 +38,7 @@ impl ControlPlane {
             offices: counts.leaderships,
             refused: counts.stale_term_refusals,
             stale_reads: counts.stale_reads,
-            broken: counts.violations,
+            violations: counts.violations,
             leaderless_us: self
                 .replicated
                 .as_ref()

@@ -75,7 +75,7 @@ impl World {
             classes: self.stats.class_views(&open, &self.setup),
             control: self.control_plane.node_views(&self.setup),
             // The safety violation, if any.
-            broken: self.stats.violation,
+            violation: self.stats.violation,
             broken_at: self.stats.violation_seq,
             gateway_leader: self
                 .control_plane

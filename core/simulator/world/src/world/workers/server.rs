@@ -410,5 +410,5 @@ pub(super) fn set_work_left(item: &mut Item, left: Duration) {
     let progress = item.left.get().saturating_sub(left);
     item.remaining = item.remaining.saturating_sub(progress);
     item.done += progress;
-    item.left = RemainingWork::with_class(left, item.left.class());
+    item.left = RemainingWork::new(left);
 }

@@ -51,7 +51,11 @@ fn a_stuck_call_stalls_everything_that_waits_behind_it() {
             let overrides = [obstacle, wait, ("workload.1.threads", "1")];
             let world = run(&overrides);
             let unfinished = world.progress().unfinished.unwrap();
-            assert_eq!((unfinished.cause, unfinished.broken), (cause, false), "{overrides:?}");
+            assert_eq!(
+                (unfinished.cause, unfinished.is_violation),
+                (cause, false),
+                "{overrides:?}"
+            );
             assert!(metric(&world, "clients.outage") >= 28.0, "{overrides:?}");
             assert!(metric(&world, "clients.success") < 0.01, "{overrides:?}");
         }
@@ -67,7 +71,7 @@ fn a_paused_callee_is_named_although_the_detector_has_noticed_it() {
     ]);
     let unfinished = world.progress().unfinished.unwrap();
     assert_eq!((unfinished.cause, &*unfinished.subject), (Cause::PausedReplica, "db"));
-    assert!(!unfinished.broken);
+    assert!(!unfinished.is_violation);
 }
 
 #[test]

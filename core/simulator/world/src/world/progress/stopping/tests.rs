@@ -40,7 +40,7 @@ fn assert_verdict(mut world: World, cause: Cause, stuck: u64) {
     world.run(Time::NEVER, &mut ());
     let unfinished = world.progress().unfinished.expect("a task is unfinished");
     assert_eq!((unfinished.cause, unfinished.stuck), (cause, stuck));
-    assert_eq!(unfinished.broken, stuck > 0);
+    assert_eq!(unfinished.is_violation, stuck > 0);
 }
 
 #[test]
