@@ -181,7 +181,7 @@ fn decision(rule: &str, seed: u64) -> Instance {
             distance: &|_, _| Duration::ZERO,
             kilometres: &|_, _| None,
             // No explanation of the decision is collected.
-            why: None,
+            candidates: None,
         };
         policy.build().place(&mut cx, &waiting, &nodes).map_or(0, |placement| placement.task as u64)
     })

@@ -303,6 +303,7 @@ fn exercises() -> Vec<Item> {
 /// Returns a spelling suggestion for the unknown exercise name `word`.
 pub fn exercise_hint(word: &str) -> String {
     spelling_hint(word, &exercises().iter().map(|item| item.key.as_str()).collect::<Vec<_>>())
+        .into()
 }
 
 /// Returns the entry for a metric. The text shows its preferred name; the JSON has both the

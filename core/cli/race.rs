@@ -73,8 +73,8 @@ enum Format {
 
 fn parse_loads(text: &str) -> Result<Loads, String> {
     match text.split_once('=') {
-        Some((name, values)) if name.trim() == "rho" => race::parse_loads(values).map(Loads),
-        None => race::parse_loads(text).map(Loads),
+        Some((name, values)) if name.trim() == "rho" => Ok(Loads(race::parse_loads(values)?)),
+        None => Ok(Loads(race::parse_loads(text)?)),
         _ => Err("expected rho and its loads, such as rho=0.1..0.95".to_owned()),
     }
 }

@@ -406,8 +406,7 @@ impl Options {
             "--format alert-rules runs nothing that --store could save"
         );
         let overrides = &self.overrides.pairs();
-        let origin =
-            RunInputs { source, overrides, scenario: &scenario, all_events: self.all_events };
+        let origin = RunInputs { source, overrides, scenario, all_events: self.all_events };
         StoreWriter::begin(file, &origin).map(Some)
     }
 }
@@ -442,13 +441,14 @@ fn exit_code(
         .iter()
         .filter(|expectation| canonical_metric_key(&expectation.name) == "control.broken");
     let is_expected = violation_expectations.any(|expectation| expectation.bounds.min > Some(0.0));
-    let is_violated = (report.broken.is_some() || run_progress.violates_liveness()) && !is_expected;
+    let is_violated =
+        (report.violation.is_some() || run_progress.violates_liveness()) && !is_expected;
 
     if !options.prints_text() {
         for expectation in checked.iter().filter(|expectation| !expectation.is_met()) {
             output::eprint_line(format_args!("unmet: {expectation}"));
         }
-        match report.broken {
+        match report.violation {
             _ if !is_violated => {}
             Some(violation) => output::eprint_line(format_args!(
                 "safety violated: {}",
@@ -497,7 +497,7 @@ mod tests {
             assert_eq!(exit_code(&options, &report, &[], &run_progress), ExitCode::SUCCESS);
 
             // No scenario leaves a change stuck without a fault, so the verdict is set here.
-            run_progress.stuck_changes[0].broken = true;
+            run_progress.stuck_changes[0].is_violation = true;
             assert_eq!(exit_code(&options, &report, &[], &run_progress), ExitCode::from(3));
         }
     }

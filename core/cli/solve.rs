@@ -54,8 +54,7 @@ fn is_question(text: &str) -> bool {
 }
 
 fn solve_question(options: &Options, text: String) -> Result<ExitCode> {
-    let mut settings = HomeworkOptions::default();
-    settings.table = text;
+    let mut settings = HomeworkOptions { table: text, ..Default::default() };
     settings.policies.clone_from(&options.policy);
     options.rules.apply(&mut settings);
 

@@ -137,7 +137,7 @@ pub fn read_assignment(source: &str) -> Result<Assignment> {
     } else {
         source.to_owned()
     };
-    let with_advice = |message: String| {
+    let with_advice = |message: switchyard_text::Message| {
         if Assignment::is_key(&text) {
             anyhow!("{message}{}: see switchyard list exercise", list::exercise_hint(source))
         } else {
@@ -223,7 +223,7 @@ fn goal_results(exercise: &Exercise, grade: &Grade) -> Vec<GoalResult> {
     }
     for (index, condition) in exercise.never.iter().enumerate() {
         // `broken` holds the index of a violated `never` condition and the time of the violation.
-        let violation = grade.broken.filter(|(violated_index, _)| *violated_index == index);
+        let violation = grade.violation.filter(|(violated_index, _)| *violated_index == index);
         let result = violation.map_or("holds".to_owned(), |(_, at)| format!("violated at {at}"));
         add("never", condition.text(), violation.is_none(), result);
     }

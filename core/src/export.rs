@@ -1,4 +1,4 @@
-//! Output formats of a run: summaries, tables, traces and database rows.
+//! Output formats of a run: summaries, tables and traces.
 //!
 //! The description continues in [`mod@switchyard_api::export`].
 

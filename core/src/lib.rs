@@ -33,9 +33,9 @@
 //! | To | Use |
 //! | --- | --- |
 //! | describe a system | [`scenario`], [`builtin`], [`import`] |
-//! | give times, IDs and distributions | [`clock`], [`ids`], [`dist`], [`graph`] |
-//! | simulate | [`world`]; [`swarm`] for random faults |
-//! | read the state and the metrics | [`view`], [`ledger`], [`stats`], [`system`], [`cost`] |
+//! | give times, IDs and distributions | [`clock`], [`ids`], [`dist`], [`rng`], [`graph`] |
+//! | simulate | [`world`] |
+//! | read the state and the metrics | [`view`], [`system`] |
 //! | follow and explain events | [`trace`], [`causality`], [`spans`], [`failure`] |
 //! | check a run | [`expect`], [`predicate`], [`check`], [`progress`] |
 //! | write tables, traces and summaries | [`export`] |
@@ -89,15 +89,36 @@
 //! | when a node counts as down | [`detect::Monitor`], [`detect::Membership`] |
 //! | what to do about a failure | [`heal::Healer`] |
 //!
-//! Each trait has an example, and [`policy`] declares parameters. The policies in [`retry`],
-//! [`standby`], [`scale`], [`partition`] and [`batch`] have no trait. A policy that must be stored
-//! in a file or a link can be a [`script`].
+//! Each trait has an example, and [`policy`] declares parameters. The policies in [`retry`] and
+//! [`standby`] have no trait. A policy that must be stored in a file or a link can be a [`script`].
 //!
 //! # Rewind and intervene
 //!
 //! A [`Session`](session::Session) is a run that remembers its past. It seeks to any time, and
 //! takes an [`Input`](scenario::Input) such as a crash or another policy. An input in the past
 //! opens a branch. A [`link`] shares the session, with all its branches.
+//!
+//! ```
+//! use switchyard::scenario::{Input, RunConfig};
+//! use switchyard::{clock::Time, link::RunLink, session::Session};
+//!
+//! let config = RunConfig::parse("
+//! version: 1
+//! nodes: [{name: cpu}]
+//! workload: [{tasks: [{work: 8s}]}]
+//! ")?;
+//! let mut session = Session::from_config(config)?;
+//! session.seek(Time::NEVER);
+//! assert_eq!(session.view().tally.completed, 1);
+//!
+//! // Go back, and let the only worker crash before the task is done.
+//! session.seek("2s".parse()?);
+//! session.apply_input(Input::Crash("cpu".into()))?;
+//! session.seek("9s".parse()?);
+//! assert_eq!(session.view().tally.completed, 0);
+//! println!("play/#{}", RunLink::from_session(&session).encode());
+//! # Ok::<(), Box<dyn std::error::Error>>(())
+//! ```
 //!
 //! # Replicate with Raft
 //!
@@ -111,9 +132,8 @@
 //! | --- | --- |
 //! | ask about a Kubernetes cluster | [`cluster`], [`kube`] |
 //! | find out why a system of services misses a goal | [`system`], [`diagnosis`] |
-//! | solve textbook problems | [`solve`], [`optimize`], [`jobs`] |
-//! | set and grade exercises | [`exercise`], [`homework`], [`class`], [`markup`], [`subject`] |
-//! | build another simulator | [`event_queue`], [`rng`], [`hint`] |
+//! | solve textbook problems | [`solve`], [`optimize`] |
+//! | grade an exercise | [`exercise`] |
 //!
 //! # Examples and features
 //!
@@ -124,8 +144,8 @@
 //! JSON Schema of scenarios, `history` the exercises about histories and stores, and
 //! `consensus-serde` serde for the protocols' messages and storage.
 //!
-//! Depend on this crate alone: its documented paths are stable, and those of the crates
-//! `switchyard-NAME` behind it are not.
+//! Depend on this crate alone: the names that the manual and the examples show keep working, and
+//! the changelog lists changes to its other items. The crates `switchyard-NAME` promise nothing.
 
 // Each module lists its items by name, so a `pub` item of an inner crate is internal until it is
 // listed here.

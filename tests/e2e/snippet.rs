@@ -141,7 +141,7 @@ page.open(&format!("#{run_link}")).await?;
         page.client.goto(&host.server.address()).await?;
         ensure!(page.evaluate::<bool>(has_picture, vec![]).await?, "no picture");
         let href: String = page.evaluate("return document.querySelector('[data-switchyard] a').href", vec![]).await?;
-        ensure!(href.starts_with(&format!("{}play/#v2.", page.address)), "{href}");
+        ensure!(href.starts_with(&format!("{}play/#v3.", page.address)), "{href}");
         sleep(Duration::from_millis(500)).await;
         ensure!(page.evaluate::<u32>(embedded, vec![]).await? == 0, "a closed frame was fetched");
         page.client.find(Locator::Css("summary")).await?.click().await?;

@@ -41,10 +41,7 @@ async fn typed_jobs_become_sheets_and_answers_that_print_apart() -> Result<()> {
 
         // The printed pages must equal those that the native library generates from the
         // playground's example.
-        let mut options = HomeworkOptions::default();
-        options.table = "P1 0 8 3, P2 1 4 1, P3 2 9 4, P4 3 5 2, P5 4 2 5".to_owned();
-        options.students = "<i>Student 1</i>\nStudent 2\nStudent 3".to_owned();
-        options.policies = vec!["srtf".to_owned()];
+        let options = HomeworkOptions { table: "P1 0 8 3, P2 1 4 1, P3 2 9 4, P4 3 5 2, P5 4 2 5".to_owned(), students: "<i>Student 1</i>\nStudent 2\nStudent 3".to_owned(), policies: vec!["srtf".to_owned()], ..Default::default() };
         let homework = Homework::new(&options).map_err(anyhow::Error::msg)?;
         let capture_print = "window.print = () => window.printed = document.querySelector('.pile').getHTML()";
         page.client.execute(capture_print, Vec::new()).await?;

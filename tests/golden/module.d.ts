@@ -269,7 +269,7 @@ export function timestampPractice(given: TimestampAttempt): TimestampPractice;
 export function timestamps(given: TimestampOptions): TimestampReport;
 
 /**
- * Returns the simulator's version, such as `0.1.0`. Runs of one version are bit-identical on every
+ * Returns the simulator's version, such as `0.2.0`. Runs of one version are bit-identical on every
  * platform.
  */
 export function version(): string;

@@ -226,7 +226,7 @@ fn check_picture_renders(scenario: Scenario) {
 fn pictures_survive_random_scenarios_and_user_inputs() {
     // Reuse the random scenarios of the soak test for progress (liveness).
     let generated = (0..quick_or_full(40, 1_000))
-        .map(|seed| (format!("seed {seed}"), progress::scenario(seed).into()));
+        .map(|seed| (format!("seed {seed}"), progress::scenario(seed)));
     let keys = builtin::SCENARIOS.iter().map(|(key, _)| *key).step_by(quick_or_full(4, 1));
     let built_in = keys.filter_map(|key| Some((key.to_owned(), builtin::scenario(key)?)));
     let fails = |(name, scenario)| {

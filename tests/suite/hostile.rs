@@ -268,7 +268,7 @@ fn message() -> impl Strategy<Value = (String, String)> {
         6 => (verb("act"), mutated_text(valid_inputs())),
         1 => (verb("act"), "(crash|read|isolate|transfer): [a-z]{1200,2000}"),
         2 => (verb("seek"), prop_oneof!["[-0-9.e]{1,12}(s|ms|us|h|d)?", mutated_text(vec!["12.5s".to_owned(), "3ms".to_owned()])]),
-        1 => (verb("vary"), mutated_text(vec![RunLink::from_scenario(builtin::scenario("convoy-fcfs").expect("the scenario is built in").into()).encode()])),
+        1 => (verb("vary"), mutated_text(vec![RunLink::from_scenario(builtin::scenario("convoy-fcfs").expect("the scenario is built in")).encode()])),
         1 => (mutated_text(["play", "pause", "reset", "state"].map(str::to_owned).to_vec()), any::<String>()),
     ]
 }

@@ -110,9 +110,7 @@ fn imported_scenarios_do_not_depend_on_the_language() {
 #[test]
 fn links_do_not_depend_on_the_language() {
     for file in FILES {
-        same_in_both_languages(|| {
-            RunLink::from_scenario(Scenario::from(open(file).scenario)).encode()
-        });
+        same_in_both_languages(|| RunLink::from_scenario(open(file).scenario).encode());
     }
 }
 

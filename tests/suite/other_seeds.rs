@@ -89,7 +89,7 @@ fn every_experiment_ends_with_a_verdict_that_agrees_with_its_run() {
                 continue;
             };
 
-            let has_violation = run.recording.broken.is_some();
+            let has_violation = run.recording.violated.is_some();
             let has_history = run.recording.history.is_some();
             let caption = JudgedRecording::from_run(run, None).unwrap().caption(Language::En);
             if has_violation {

@@ -49,10 +49,10 @@ impl SweepPlan {
     /// # Errors
     /// Returns an error if the range or the number of points is invalid.
     pub fn loads(&self) -> Result<Vec<f64>, String> {
-        race::loads_between(self.load_min, self.load_max, self.points)
+        Ok(race::loads_between(self.load_min, self.load_max, self.points)?)
     }
 
-    /// Returns the job that sweeps `config` once for each lane (a set of policies to compare) in
+    /// Returns the job that sweeps `scenario` once for each lane (a set of policies to compare) in
     /// `choices`.
     ///
     /// # Errors
@@ -245,7 +245,7 @@ mod tests {
         let scenario = library::builtin_scenario(0).unwrap();
         let choice = LaneChoice::new(scenario.policies.clone(), Vec::new());
         let plan = SweepPlan { load_min: 0.2, load_max: 0.4, points: 2, seeds: 1 };
-        let job = plan.job(scenario.clone().into(), &[choice.clone(), choice]).unwrap();
+        let job = plan.job(scenario.clone(), &[choice.clone(), choice]).unwrap();
         let WorkerJob::Sweep { settings: expected_settings, .. } = &job else { panic!("no sweep") };
         let expected_settings = expected_settings.clone();
         let WorkerJob::Sweep { scenario: decoded, settings, rhos: loads, seeds, .. } =

@@ -21,7 +21,7 @@ pub struct DesignCheck {
 }
 
 impl DesignCheck {
-    /// Prepares to run `config` with each of `seeds`.
+    /// Prepares to run `scenario` with each of `seeds`.
     pub fn new(scenario: Scenario, seeds: Vec<u64>) -> Self {
         Self { scenario, seeds, results: Vec::new(), run: None }
     }

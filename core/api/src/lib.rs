@@ -4,7 +4,7 @@
 //!
 //! This crate must not depend on `solve` (the exercise solvers) or `lab` (the protocol
 //! experiments), so that building the page does not wait for them. It promises no compatibility:
-//! other programs use the `switchyard` crate, which lists the items that are stable.
+//! other programs use the `switchyard` crate, which lists the items that their authors need.
 
 pub use switchyard_algorithms::{kube, optimize};
 // `candidate` has the options of a scheduling decision, `order` sorting, and `hint` "did you mean"

@@ -170,7 +170,7 @@ impl LoadedQuestion {
         Duration((time.0 as f64 * seconds).round() as u64)
     }
 
-    /// Returns the stated rules that the queue policy of `config` takes, unless `sets` give them.
+    /// Returns the stated rules that the queue policy of `scenario` takes, unless `sets` give them.
     fn missing_sets(&self, jobs: &JobSet, scenario: &Scenario, sets: &Sets) -> Sets {
         let rules = &self.question.rules;
         let policy = scenario.policies.queue.key();

@@ -28,7 +28,7 @@ impl<'a> TableFile<'a> {
             let mut bytes = read_all(file, opened.incoming)?;
             if let Some(table) = read_table(&bytes, content).with_context(|| display_name(file))? {
                 opened.is_workbook = true;
-                opened.note = table.chosen_sheet.as_deref().map(sheet_note);
+                opened.note = table.chosen_sheet.as_deref().map(|name| sheet_note(name).into());
                 bytes = table.text.into_bytes();
             }
             opened.incoming = InputStream::new(Cursor::new(bytes))?;

@@ -71,7 +71,7 @@ impl Host {
         };
         // Notes are the reasons for the replica's decisions, which only a traced run needs.
         let mut outbox = Outbox::without_notes();
-        let mut replica = Replica::start(start_config, &mut outbox);
+        let replica = Replica::start(start_config, &mut outbox);
 
         let [min_election_timeout, max_election_timeout] = config.params.patience();
         let needs_order = config.params.abilities().ordered_links;

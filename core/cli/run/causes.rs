@@ -50,7 +50,7 @@ pub fn has_goals(scenario: &Scenario) -> bool {
 }
 
 /// Returns the causes of the missed goals among `checked`, each once. If no goal is missed, warns
-/// of a growing backlog. `layers` are those at the end of the run of `config`.
+/// of a growing backlog. `layers` are those at the end of the run of `scenario`.
 pub fn find(
     scenario: &Scenario,
     checked: &[ExpectationResult],

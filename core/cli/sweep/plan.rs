@@ -50,7 +50,7 @@ pub struct LoadedSweep {
     pub design: SweepDesign,
     /// The base scenario as YAML, with the plan's common overrides applied.
     pub scenario_yaml: String,
-    /// The run configuration of each setting, in the order of `design.settings`.
+    /// The scenario of each setting, in the order of `design.settings`.
     pub scenarios: Vec<Scenario>,
     pub metrics: Vec<ComparedMetric>,
     /// Warnings for the user about the settings, which count as lanes of a comparison.

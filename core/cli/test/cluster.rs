@@ -130,14 +130,15 @@ impl<'a> Cluster<'a> {
             (total + wait.total.as_micros() as u64, count + wait.count)
         });
 
-        let mut lag = MachineLag::default();
-        lag.host_delay_max = clock::Duration(self.max_lateness.as_micros() as u64);
-        lag.mean_wait = clock::Duration(total / count.max(1));
-        lag.wait_share_max = waits
-            .iter()
-            .map(|wait| wait.total.div_duration_f64(length))
-            .fold(0.0, f64::max)
-            .min(1.0);
+        let lag = MachineLag {
+            host_delay_max: clock::Duration(self.max_lateness.as_micros() as u64),
+            mean_wait: clock::Duration(total / count.max(1)),
+            wait_share_max: waits
+                .iter()
+                .map(|wait| wait.total.div_duration_f64(length))
+                .fold(0.0, f64::max)
+                .min(1.0),
+        };
         Some(lag)
     }
 

@@ -333,10 +333,7 @@ fn a_choice_has_at_least_two_options() {
 }
 
 fn options(table: &str) -> HomeworkOptions {
-    let mut options = HomeworkOptions::default();
-    options.table = table.to_owned();
-    options.sheets = 3;
-    options
+    HomeworkOptions { table: table.to_owned(), sheets: 3, ..Default::default() }
 }
 
 /// Returns a bank's XML for Moodle, and its package for Canvas with the XML in it.

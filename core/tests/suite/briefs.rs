@@ -95,12 +95,12 @@ fn builtin_briefs_open_while_a_goal_is_missed() {
     for (key, _) in BRIEFS {
         let assignment = Assignment::builtin(key).unwrap();
         let (scenario, at) = (assignment.scenario(), assignment.file().at);
-        let mut world = World::new(&scenario).unwrap();
+        let mut world = World::new(scenario).unwrap();
         world.record_system();
         world.run(at, &mut ());
 
         let history = world.system_history().unwrap();
-        let goals = Goal::all(&scenario);
+        let goals = Goal::all(scenario);
         if diagnose(&history, &goals, history.index_at(at).unwrap()).symptom.is_none() {
             healthy.push(key);
         }

@@ -295,7 +295,7 @@ fn a_shared_link_runs() {
     session.seek(Time(9_000_000));
     let inputs = &session.branches()[0].inputs;
     let hash = session.fingerprint().value();
-    let replay_link = link::encode(&session.scenario(), inputs, session.now(), Some(hash));
+    let replay_link = link::encode(session.scenario(), inputs, session.now(), Some(hash));
     assert!(
         run_ok(&["run", &replay_link], "").contains("requeued"),
         "the run comes to the fingerprint that was shared"

@@ -78,10 +78,12 @@ fn homework_uses_or_notes_every_column() {
             return None;
         }
 
-        let mut options = HomeworkOptions::default();
-        options.table = to_csv(columns);
-        options.policies = vec!["fcfs".to_owned()];
-        options.sheets = 1;
+        let options = HomeworkOptions {
+            table: to_csv(columns),
+            policies: vec!["fcfs".to_owned()],
+            sheets: 1,
+            ..Default::default()
+        };
         let homework = Homework::new(&options).ok()?;
         Some(Reading { result: homework.json().to_string(), notes: homework.notes().join("\n") })
     });

@@ -43,7 +43,7 @@ fn goals_met(exercise: &Exercise, inputs: &[Step]) -> Vec<bool> {
     // on the end of the run.
     let reached = (0..exercise.reach.len()).map(|index| index < grade.reached.len());
     let avoided = (0..exercise.never.len())
-        .map(|index| grade.broken.is_none_or(|(violated_index, _)| violated_index != index));
+        .map(|index| grade.violation.is_none_or(|(violated_index, _)| violated_index != index));
     reached.chain(avoided).chain(grade.end).collect()
 }
 

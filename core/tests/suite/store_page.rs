@@ -48,7 +48,7 @@ fn database_saved_by_the_page_matches_the_cli_and_accepts_more_runs() {
         let [page_db, cli_db] = ["page", "line"].map(|writer| format!("{source}.{writer}.db"));
         fs::write(
             folder.0.join(&page_db),
-            save_run(source, &scenario.into(), Time(1_000_000_000)).unwrap(),
+            save_run(source, &scenario, Time(1_000_000_000)).unwrap(),
         )
         .unwrap();
         folder.run(&format!("run {source} --store {cli_db}"));

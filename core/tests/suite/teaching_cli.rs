@@ -106,9 +106,11 @@ fn sheets_and_answers_are_on_separate_pages() {
 #[test]
 fn roster_header_gets_no_sheet_and_does_not_shift_the_others() {
     let sheets = |students: &str| {
-        let mut options = switchyard_api::homework::HomeworkOptions::default();
-        options.table = "A 0 8, B 1 4, C 2 9".to_owned();
-        options.students = students.to_owned();
+        let options = switchyard_api::homework::HomeworkOptions {
+            table: "A 0 8, B 1 4, C 2 9".to_owned(),
+            students: students.to_owned(),
+            ..Default::default()
+        };
         switchyard_api::homework::Homework::new(&options)
             .unwrap()
             .sheets()

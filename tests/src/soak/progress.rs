@@ -392,7 +392,7 @@ fn run(seed: u64) -> Result<Vec<&'static str>, String> {
             Some((_, reason)) if Duration(stuck_for * 1_000_000) > unfinished.bound => {
                 return Ok([features, vec![reason]].concat());
             }
-            _ if unfinished.broken => {
+            _ if unfinished.is_violation => {
                 return Err(format!("no progress at {}: {}", world.now(), unfinished.sentence));
             }
             _ if world.now() == world.end_time() => return Err(unfinished.sentence),

@@ -27,7 +27,7 @@ impl Sink for Behaviour {
     }
 }
 
-/// Runs `config` and returns a hash of the times and kinds of its events, its metrics, and the
+/// Runs `scenario` and returns a hash of the times and kinds of its events, its metrics, and the
 /// nodes of its containers.
 pub fn behaviour_hash(scenario: &Scenario) -> Result<u64, String> {
     let mut world = World::new(scenario).map_err(|problem| problem.to_string())?;

@@ -17,7 +17,6 @@ pub mod server;
 pub mod browser;
 pub mod checks;
 mod doc_comments;
-mod untranslated;
 mod source_search;
 pub mod lint;
 pub mod plan;

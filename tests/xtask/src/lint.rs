@@ -13,7 +13,6 @@ use crate::{
     doc_comments,
     programs::{Program, target_dir},
     tools::{self, WASM_TARGET},
-    untranslated,
     workspace::{Workspace, select_packages},
 };
 
@@ -46,7 +45,6 @@ pub fn lint(root: &Path, name: Option<&str>, all: bool) -> bool {
     Checks::run(root, all, |checks| {
         let folders = ["core", "tests", "web"].map(|folder| root.join(folder));
         checks.step("the openings of doc comments", || doc_comments::check(&folders));
-        checks.step("the translations of errors", || untranslated::check(root));
 
         if let Some(name) = name {
             let workspace = Workspace::read(root)?;

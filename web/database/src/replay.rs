@@ -27,7 +27,7 @@ pub enum ReplayOutcome {
 }
 
 impl StoredRun {
-    /// Simulates `config` for as many events as the stored run has, and compares the fingerprints.
+    /// Simulates `scenario` for as many events as the stored run has, and compares the fingerprints.
     pub fn replay(&self, scenario: &Scenario) -> ReplayOutcome {
         if self.events > EVENTS_MAX {
             return ReplayOutcome::Skipped;

@@ -17,7 +17,6 @@ use switchyard_diagram::Language;
 
 /// A section of the site.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-#[non_exhaustive]
 pub enum SiteSection {
     /// The playground, which runs scenarios.
     Playground,

@@ -295,7 +295,7 @@ impl ExerciseMaker {
                 *solvability = Solvability::SolvedWithoutInput
             }
             Ok(_) => *solvability = Solvability::NoKnownSolution,
-            Err(problem) => self.build_result = Err(problem.message),
+            Err(problem) => self.build_result = Err(problem.message.into()),
         }
         self.check = None;
         true

@@ -53,12 +53,7 @@ impl Component for Scale {
 
     fn create(cx: &Context<Self>) -> Self {
         let _ = cx;
-        Self {
-            open: false,
-            scenario: default_scenario().into(),
-            costs: Vec::new(),
-            measure_timer: None,
-        }
+        Self { open: false, scenario: default_scenario(), costs: Vec::new(), measure_timer: None }
     }
 
     fn update(&mut self, cx: &Context<Self>, msg: Msg) -> bool {

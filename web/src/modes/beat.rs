@@ -57,7 +57,7 @@ pub fn open(opening: Opening, common: &mut Common) -> Opened {
     }
     match Play::from_text(state.play.level(), &moves) {
         Ok(play) => state.play = play,
-        Err(detail) => common.show_error(Text::BeatLinkFailed, detail),
+        Err(detail) => common.show_error(Text::BeatLinkFailed, detail.into()),
     }
     Opened::mode(state)
 }

@@ -104,7 +104,7 @@ impl Mode for Brief {
             Err(error) => {
                 self.check = None;
                 self.state.report = None;
-                common.show_error(Text::BriefCannotRun, error.message);
+                common.show_error(Text::BriefCannotRun, error.message.into());
                 return Response::Done;
             }
         };

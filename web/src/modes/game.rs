@@ -81,7 +81,7 @@ fn adopt_level_of_link(link: &str, common: &mut Common) {
     if common.ui.embed.is_none()
         && let Ok(exercise) = common.parse_exercise(link)
         && exercise.assignment.level().is_some()
-        && exercise.has_scenario(&common.player.session().borrow().scenario())
+        && exercise.has_scenario(common.player.session().borrow().scenario())
     {
         common.ui_mut().exercise = Some(Rc::new(exercise));
     }

@@ -89,7 +89,7 @@ pub fn open(opening: Opening, common: &mut Common) -> Opened {
     Opened::mode(table)
 }
 
-/// Returns a player that is paused at the end of `config`.
+/// Returns a player that is paused at the end of `scenario`.
 fn finished_run(scenario: Scenario) -> Option<Player> {
     let mut player = Player::new(scenario).ok()?;
     player.set_playing(false);
@@ -276,7 +276,7 @@ impl JobTable {
     }
 }
 
-/// Makes the schedule of `config` the page's run, as a new version of the same table.
+/// Makes the schedule of `scenario` the page's run, as a new version of the same table.
 fn show_run(scenario: Scenario, common: &mut Common) {
     if let Some(player) = finished_run(scenario) {
         common.player.replace(player);

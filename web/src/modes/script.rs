@@ -85,7 +85,7 @@ fn open_on_scenario(
         Some(scenario) => (scenario, Time::ZERO),
         None => {
             let (sample, at) = sample_scenario(role);
-            (sample.into(), at)
+            (sample, at)
         }
     };
     if !scenario.has_decisions_for(role) || !common.begin_scenario(Ok(scenario), "") {
@@ -275,8 +275,8 @@ impl EditorState {
         }
     }
 
-    /// Returns the current run's configuration, including manual inputs, with `script` as its
-    /// policy. A code exercise uses its own configuration instead.
+    /// Returns the current run's scenario, including manual inputs, with `script` as its
+    /// policy. A code exercise uses its own scenario instead.
     fn scenario_with_script(&self, script: Script, common: &Common) -> Scenario {
         let session = common.player.session().borrow();
         if let Some(code_rules) =

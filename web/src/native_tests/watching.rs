@@ -98,7 +98,7 @@ pub fn seconds(count: u64) -> Time {
     Time(count * 1_000_000)
 }
 
-/// Returns the URL of the playground with a link to `config` at `time`.
+/// Returns the URL of the playground with a link to `scenario` at `time`.
 pub fn url_of_run(scenario: Scenario, time: Time) -> String {
     let mut run = RunLink::from_scenario(scenario);
     run.at = time;

@@ -343,7 +343,7 @@ impl Common {
         self.ui_mut().offer = None;
         match link.try_encode() {
             Ok(text) => self.ask_job(Job::Download { name, text }),
-            Err(error) => self.on_downloaded(&name, Err(error.0)),
+            Err(error) => self.on_downloaded(&name, Err(error.0.into())),
         }
     }
 

@@ -99,7 +99,7 @@ impl Common {
     }
 
     /// Replaces the current run with the run in `link`, and continues from the same simulated time.
-    /// If `link` has the current configuration and inputs, seeks to the link's time and pauses instead.
+    /// If `link` has the current scenario and inputs, seeks to the link's time and pauses instead.
     ///
     /// # Errors
     /// Returns an error if the link is invalid, or if the figure is an exercise.

@@ -30,7 +30,7 @@ impl Common {
             let assignment = Assignment::from_scenario(scenario)?;
             let attempt =
                 ActiveExercise::for_student(assignment, &self.ui.student, &self.ui.storage);
-            attempt.has_scenario(&scenario).then_some(attempt)
+            attempt.has_scenario(scenario).then_some(attempt)
         };
         let open = self.ui.exercise.as_ref().and_then(|exercise| exercise.attempt_in(scenario));
         open.or_else(in_address).or_else(builtin)

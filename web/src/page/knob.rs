@@ -86,8 +86,8 @@ impl Common {
         }
     }
 
-    /// Plays `config` from the start, keeping the chosen speed. If the knob was changed, `knob`
-    /// holds its state and the unchanged baseline configuration to compare with.
+    /// Plays `scenario` from the start, keeping the chosen speed. If the knob was changed, `knob`
+    /// holds its state and the unchanged baseline scenario to compare with.
     ///
     /// # Errors
     /// Returns the first problem of an invalid scenario.
@@ -106,7 +106,7 @@ impl Common {
         Ok(())
     }
 
-    /// Runs the design `config` with the playhead where it is. The current design becomes the ghost.
+    /// Runs the design `scenario` with the playhead where it is. The current design becomes the ghost.
     ///
     /// # Errors
     /// Returns the first problem of an invalid scenario.

@@ -46,7 +46,7 @@ const PRESET_LANES: &[(&str, &[&str])] = &[
     ("slow-node", &["", "balance=least_connections", "balance=random"]),
 ];
 
-/// Returns the initial lanes for a race of `config`: a user's policy script and the built-in
+/// Returns the initial lanes for a race of `scenario`: a user's policy script and the built-in
 /// policies of the same kind (role), or the lanes from `PRESET_LANES` and the scenario, or else the
 /// unchanged scenario and another queue discipline.
 pub fn initial_lane_choices(scenario: &Scenario, key: Option<&str>) -> Vec<LaneChoice> {
@@ -313,19 +313,19 @@ mod tests {
             let mut scenario =
                 switchyard_view::script::sample_scenario(role).0.with_script(role, script);
             scenario.lanes.clear();
-            let choices = initial_lane_choices(&scenario.clone().into(), None);
+            let choices = initial_lane_choices(&scenario.clone(), None);
             let scripted: Vec<_> =
                 choices.iter().map(|choice| choice.policies.script(role).is_some()).collect();
             assert!(scripted[0], "{role:?}");
             assert!(!scripted[1..].contains(&true), "{role:?}");
-            assert!(LaneSessions::new(&scenario.into(), &choices).is_ok(), "{role:?}");
+            assert!(LaneSessions::new(&scenario, &choices).is_ok(), "{role:?}");
         }
     }
 
     #[test]
     fn next_choice_differs_from_existing_lanes() {
         let scenario = builtin::scenario("single-queue").unwrap();
-        let mut choices = initial_lane_choices(&scenario.clone().into(), None);
+        let mut choices = initial_lane_choices(&scenario.clone(), None);
         while choices.len() < LANES_MAX.min(Queue::TABLE.len()) {
             let next = next_lane_choice(&choices);
             assert!(!choices.contains(&next));

@@ -61,7 +61,7 @@ impl Common {
     pub(super) fn add_breakpoint(&mut self, condition: String) {
         let error = self.player.stop_when(&condition).err();
         self.ui_mut().breakpoint_parse_error =
-            error.map(|error| (condition, error.at..error.at + error.length, error.message));
+            error.map(|error| (condition, error.at..error.at + error.length, error.message.into()));
     }
 
     /// Seeks to the event `seq` and shows its causes.

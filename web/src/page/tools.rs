@@ -161,7 +161,7 @@ impl Common {
 
     /// Starts the default scenario, resized to this number of workers.
     fn begin_scaled(&mut self, workers: u16) {
-        let scenario = Scenario::from(switchyard_api::builtin::default_scenario());
+        let scenario = switchyard_api::builtin::default_scenario();
         let has_same_size = cost::worker_count(&scenario) == u32::from(workers);
         self.begin_scenario(
             Ok(if has_same_size { scenario } else { cost::scale_to_workers(scenario, workers) }),

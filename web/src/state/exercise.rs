@@ -135,7 +135,7 @@ impl ActiveExercise {
         self.assignment.brief()?.scenario(design, self.scenario().seed).ok()
     }
 
-    /// Returns the attempt with the design that `config` runs: the present one, or after undo an
+    /// Returns the attempt with the design that `scenario` runs: the present one, or after undo an
     /// earlier one.
     fn with_design_of(&self, scenario: &Scenario) -> Option<Self> {
         // Another scenario is told apart by its goals, without building every earlier design.
@@ -156,7 +156,7 @@ impl ActiveExercise {
         Some(attempt)
     }
 
-    /// Returns the attempt at this exercise that runs `config`, if `config` belongs to it.
+    /// Returns the attempt at this exercise that runs `scenario`, if `scenario` belongs to it.
     pub fn attempt_in(&self, scenario: &Scenario) -> Option<Self> {
         if self.assignment.brief().is_some() {
             return self.with_design_of(scenario);

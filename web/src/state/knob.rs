@@ -64,7 +64,7 @@ impl KnobState {
     }
 
     /// Parses a link's token. Links are untrusted and may come from another version, so the token
-    /// is accepted only if it reproduces `config`.
+    /// is accepted only if it reproduces `scenario`.
     pub fn from_link_token(token: &str, scenario: &Scenario) -> Option<Self> {
         let (key, choice) = token.split_once('/')?;
         let index = library::builtin_index(key)?;
@@ -134,7 +134,7 @@ impl KnobComparison {
                 || (Picture::of_kind(frame.picture_kind).knob)(frame.session().model(), lang);
             let mut knob = state.map_or_else(default_knob, |state| state.knob(lang));
             if let (Some(knob), Some(settings)) = (&mut knob, table_settings)
-                && JobSet::is_table_run(&frame.session().scenario())
+                && JobSet::is_table_run(frame.session().scenario())
             {
                 adopt_table_settings(knob, Settings::from_link_value(settings));
             }

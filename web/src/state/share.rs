@@ -358,7 +358,7 @@ mod tests {
     #[test]
     fn link_restores_lane_overrides() {
         let scenario = switchyard_api::builtin::scenario("node-pools").unwrap();
-        let mut choices = LaneChoice::declared_in(&scenario.clone().into());
+        let mut choices = LaneChoice::declared_in(&scenario.clone());
         choices.remove(1);
         let player = Player::new(scenario).unwrap();
         let race = Some(Race::new(choices));

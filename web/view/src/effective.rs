@@ -63,7 +63,7 @@ pub fn with_policy_from(scenario: &Scenario, changed: Scenario, role: Role) -> S
     if moved.check().is_ok() { moved } else { changed }
 }
 
-/// Returns the configuration to run instead of applying `input`, if that would change a policy
+/// Returns the scenario to run instead of applying `input`, if that would change a policy
 /// which every source overrides. No input can change a source's own policy.
 pub fn scenario_for_input(
     session: &Session,
@@ -125,7 +125,7 @@ pub(crate) fn split_policies(
     (defaults, overrides)
 }
 
-/// Returns the main policies of `config` with the section `defaults` and with `overrides`. This is
+/// Returns the main policies of `scenario` with the section `defaults` and with `overrides`. This is
 /// the inverse of [`split_policies`].
 pub(crate) fn join_policies(
     scenario: &Scenario,

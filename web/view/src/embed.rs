@@ -27,7 +27,7 @@ use switchyard_api::link::{self, RunLink};
 use switchyard_api::scenario::Scenario;
 use switchyard_api::subject::PictureKind;
 use switchyard_api::{builtin, hint};
-use switchyard_text::{Message, message, suggestion_suffix, with_bilingual_error};
+use switchyard_text::{Message, message, suggestion_suffix};
 
 /// The maximum length of a parameter's value, in bytes.
 pub const VALUE_BYTES_MAX: usize = 200_000;
@@ -296,7 +296,7 @@ impl EmbedOptions {
         let exercise = self.exercise.as_ref().filter(|key| beat::index_of(key).is_none());
         let (scenario, exercise_start) = match exercise {
             Some(text) => {
-                let assignment = with_bilingual_error(|| Assignment::parse(text))?
+                let assignment = Assignment::parse(text)?
                     .for_student(self.student.as_deref().unwrap_or_default());
                 (assignment.scenario().clone(), Some(assignment.file().at))
             }
@@ -333,7 +333,7 @@ impl EmbedOptions {
                 )
             });
         }
-        with_bilingual_error(|| Scenario::parse(text))
+        Scenario::parse(text).map_err(Message::from_error)
     }
 }
 

@@ -142,7 +142,9 @@ impl Game {
         let start = self.now();
         let mut session = self.replay();
         if let Some(input) = &input {
-            session.apply_input(input.clone()).map_err(|rejected| Refusal::Rejected(rejected.0))?;
+            session
+                .apply_input(input.clone())
+                .map_err(|rejected| Refusal::Rejected(rejected.0.into()))?;
             self.grade = self.assignment.grade(session.inputs()).map_err(Refusal::Violation)?;
         }
 
@@ -189,7 +191,7 @@ impl Game {
             .expect("the grade has already run the scenario")
     }
 
-    /// Returns the run of `config`, which must equal the level's up to the end of the last turn.
+    /// Returns the run of `scenario`, which must equal the level's up to the end of the last turn.
     fn replay_in(&self, scenario: Scenario) -> Result<Session, Problem> {
         let mut session = Session::new(scenario)?;
         for Step { at, input } in self.moves() {

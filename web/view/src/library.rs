@@ -42,10 +42,16 @@ impl From<String> for OpenError {
     }
 }
 
+impl From<switchyard_text::Message> for OpenError {
+    fn from(message: switchyard_text::Message) -> Self {
+        String::from(message).into()
+    }
+}
+
 impl From<ScenarioError> for OpenError {
     fn from(error: ScenarioError) -> Self {
         let position = (error.line > 0).then_some((error.line, error.column));
-        Self { message: error.message, path: error.path, position, is_scenario_field: false }
+        Self { message: error.message.into(), path: error.path, position, is_scenario_field: false }
     }
 }
 
@@ -75,10 +81,10 @@ pub fn builtin_scenario(index: usize) -> Option<Scenario> {
     builtin::scenario(TITLES.get(index).or(TITLES.first())?.0)
 }
 
-/// Returns the index of `config` among the built-in scenarios, if it is an unmodified one.
+/// Returns the index of `scenario` among the built-in scenarios, if it is an unmodified one.
 pub fn builtin_index_of(scenario: &Scenario) -> Option<usize> {
     // `origin_of` finds the built-in scenario that has the same title and runs identically.
-    let key = builtin::origin_of(&scenario)?;
+    let key = builtin::origin_of(scenario)?;
     builtin_index(key)
 }
 
@@ -106,7 +112,7 @@ pub fn worker_count_if_default_scenario(scenario: &Scenario) -> Option<u16> {
     let default = builtin_scenario(0)?;
     (default.title == scenario.title
         && (default.eq_ignoring_description(scenario)
-            || cost::scale_to_workers(default.into(), workers).eq_ignoring_description(scenario)))
+            || cost::scale_to_workers(default, workers).eq_ignoring_description(scenario)))
     .then_some(workers)
 }
 

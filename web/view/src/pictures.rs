@@ -108,7 +108,7 @@ impl Picture {
     /// The ring beside the tracks, as on the landing page.
     pub const OVERVIEW: Self = overview::PICTURE;
 
-    /// Returns the picture for the topic of `config`.
+    /// Returns the picture for the topic of `scenario`.
     pub fn for_scenario(scenario: &Scenario) -> Self {
         Self::of_kind(PictureKind::from_model(&Model::new(scenario)))
     }

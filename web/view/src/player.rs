@@ -150,8 +150,8 @@ impl Player {
 
     /// Creates a player that is playing `session`.
     pub fn from_session(session: Session) -> Self {
-        let is_sandbox = is_sandbox(&session.scenario());
-        let is_scheduling_sandbox = sandbox::is_scheduling_sandbox(&session.scenario());
+        let is_sandbox = is_sandbox(session.scenario());
+        let is_scheduling_sandbox = sandbox::is_scheduling_sandbox(session.scenario());
         let speed = initial_speed(session.model(), is_sandbox || is_scheduling_sandbox);
         let timeline = Timeline::new(session.revision());
         let picture_kind = sandbox::picture_kind(session.model(), is_sandbox);

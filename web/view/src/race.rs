@@ -21,7 +21,7 @@ pub struct LaneChoice {
 }
 
 impl LaneChoice {
-    /// Returns the lanes that `config` declares, skipping invalid ones.
+    /// Returns the lanes that `scenario` declares, skipping invalid ones.
     pub fn declared_in(scenario: &Scenario) -> Vec<Self> {
         let lane = |text: &String| {
             let overrides = race::parse_setting(text).ok()?.sets;

@@ -111,7 +111,7 @@ pub fn compile(role: Role, source: &str, old: Option<&Script>) -> Result<Script,
     Ok(carried_over.fold(compiled, |script, slider| script.with(&slider.name, slider.value)))
 }
 
-/// Runs the first `TRIAL_STEPS` steps of `config` and returns the script error that stopped it, if
+/// Runs the first `TRIAL_STEPS` steps of `scenario` and returns the script error that stopped it, if
 /// any.
 pub fn trial_run_error(scenario: &Scenario) -> Option<ScriptError> {
     let mut session = Session::with_event_limit(scenario.clone(), EVENTS_MAX).ok()?;
@@ -152,7 +152,7 @@ mod tests {
                 let scripted =
                     scenario.with_script(role, compile(role, example.source, None).unwrap());
                 assert!(Session::new(scripted.clone()).is_ok(), "{}", example.key);
-                assert_eq!(trial_run_error(&scripted.clone().into()), None, "{}", example.key);
+                assert_eq!(trial_run_error(&scripted.clone()), None, "{}", example.key);
                 let roles = [
                     infer_role(example.source),
                     scripted_role(&Model::new(&scripted)),
@@ -187,10 +187,9 @@ mod tests {
     fn a_trial_finds_the_line_of_an_endless_loop() {
         switchyard_script::install();
         let endless = Script::new("fn key(task, now) {\n    loop {}\n}");
-        let fault = trial_run_error(
-            &sample_scenario(Role::Queue).0.with_script(Role::Queue, endless).into(),
-        )
-        .unwrap();
+        let fault =
+            trial_run_error(&sample_scenario(Role::Queue).0.with_script(Role::Queue, endless))
+                .unwrap();
         assert!(describe_script_error(Lang::En, &fault).starts_with("Line 2: "), "{fault:?}");
         assert!(describe_script_error(Lang::Zh, &fault).starts_with("第 2 行："), "{fault:?}");
     }

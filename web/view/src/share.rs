@@ -13,7 +13,7 @@ use switchyard_api::order::sort_by_key;
 use switchyard_api::predicate::Predicate;
 use switchyard_api::scenario::Policies;
 use switchyard_api::session::ReplayDivergence;
-use switchyard_text::{Message, with_bilingual_error};
+use switchyard_text::Message;
 
 /// The maximum length of a URL fragment put in the address bar. Longer links are impractical to
 /// share.
@@ -75,7 +75,7 @@ impl ViewRequest {
 /// # Errors
 /// Returns an error message if the link, its scenario or its race is invalid.
 pub fn open_link(fragment: &str) -> Result<OpenedLink, Message> {
-    let mut run_link = with_bilingual_error(|| RunLink::decode(fragment))?;
+    let mut run_link = RunLink::decode(fragment).map_err(|error| error.0)?;
     let link = &mut run_link;
     let params = std::mem::take(&mut link.view);
     let race = LinkedRace {

@@ -14,7 +14,6 @@ use switchyard_text::translate;
 
 /// A recording, with what its producer knows beyond it.
 #[derive(Clone, Debug, Default, PartialEq)]
-#[non_exhaustive]
 pub struct RecordedRun {
     /// The recorded events.
     pub recording: Recording,

@@ -34,7 +34,6 @@ mod labels;
 mod definition;
 mod caption;
 // Public for the playground and the command line; it is not a stable interface.
-#[doc(hidden)]
 #[allow(missing_docs, clippy::must_use_candidate, clippy::return_self_not_must_use)]
 pub mod svg;
 mod canvas;
@@ -50,7 +49,6 @@ mod execution;
 pub use caption::Caption;
 pub use definition::{consistency_definition, criterion_definition};
 pub use drawing::{Drawing, Options, Stop, Theme, View};
-#[doc(hidden)]
 pub use execution::ExecutionDiagram;
 pub use exploration::{Exploration, PropertyOutcome};
 pub use failure_probability::{draw_failure_probability, point_of_no_return};
@@ -60,6 +58,5 @@ pub use recording::{
     FailureEstimate, Mark, Message, Recording, Severity, Span, TimeScale, ViolatedProperty,
 };
 pub use svg::escape_xml;
-#[doc(hidden)]
 pub use switchyard_text::fill_template;
 pub use switchyard_text::{Language, Template, Text, text};

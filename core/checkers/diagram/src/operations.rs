@@ -100,7 +100,7 @@ impl<'h> JudgedHistory<'h> {
                 lane: participants.iter().position(|participant| *participant == client)?,
                 at,
                 text,
-                severity: severity,
+                severity,
             })
         };
         let mentioned: BTreeSet<_> =

@@ -30,7 +30,6 @@ const START_OF_FILE: SourcePosition = SourcePosition { line: 1, column: 1 };
 /// Options for reading a ShiViz log. The default reads the first execution, using the log's own
 /// regular expression or layout.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
-#[non_exhaustive]
 pub struct LogSelection {
     /// The index of the execution to read, counted from 0.
     pub execution: usize,

@@ -12,7 +12,6 @@ mod stores;
 mod scripts;
 mod timestamps;
 
-#[doc(hidden)]
 pub use timestamps::answer as timestamp_answer;
 
 use json_input::{CaseContext, JsonInput};
@@ -62,7 +61,6 @@ type OnLookup<'a> = &'a dyn Fn(&Json, &str);
 
 /// Solves a case like [`solve`], and calls `on_lookup` for each field lookup so that the caller can
 /// report unused fields.
-#[doc(hidden)]
 pub fn solve_observed(kind: &str, case: &Json, on_lookup: OnLookup) -> Result<Json, Problem> {
     let Some((_, solver)) = KINDS.iter().find(|(name, _)| *name == kind) else {
         let message = format!("there is no kind {}", crate::Value::from(kind));

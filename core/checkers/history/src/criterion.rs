@@ -7,7 +7,6 @@ use crate::{Consistency, ConsistencyCheck, Error, History, Verdict, judge};
 /// A consistency model: a [`Consistency`], or one of the isolation levels that have no variant
 /// there.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-#[non_exhaustive]
 pub enum Criterion {
     /// A model that [`judge()`] checks.
     Plain(Consistency),

@@ -58,7 +58,6 @@ mod read;
 pub mod workload;
 pub mod store;
 // Public for the other crates of the project; it is not a stable interface.
-#[doc(hidden)]
 pub mod clocks;
 pub mod cases;
 

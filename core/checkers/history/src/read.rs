@@ -28,7 +28,6 @@ const LISTED_LINES_MAX: usize = 5;
 
 /// A parsed history, with the lines of its file that were skipped.
 #[derive(Clone, Debug, PartialEq, Eq)]
-#[non_exhaustive]
 pub struct ParsedHistory {
     /// The parsed history.
     pub history: History,
@@ -56,7 +55,6 @@ impl ParsedHistory {
     ///
     /// # Errors
     /// Returns an error in the same cases as [`read()`].
-    #[doc(hidden)]
     pub fn with_model(text: &str, model: Option<Model>) -> Result<Self, Error> {
         if text.len() > BYTES_MAX {
             return Err(START_OF_FILE.error(format!(
@@ -95,7 +93,6 @@ impl ParsedHistory {
     ///
     /// # Errors
     /// Returns an error if an event has no time.
-    #[doc(hidden)]
     pub fn with_file_times(&self) -> Result<Cow<'_, History>, Error> {
         let times = match &self.timing {
             Timing::File => return Ok(Cow::Borrowed(&self.history)),

@@ -38,7 +38,6 @@ impl Guarantee {
 /// The order in which a store applies writes, which a history does not show. Each variant lists the
 /// history indices of the writes.
 #[derive(Clone, Debug, PartialEq, Eq)]
-#[non_exhaustive]
 pub enum WriteOrder {
     /// One order of all writes, as a log or timestamps give.
     Total(Vec<usize>),

@@ -61,7 +61,6 @@ pub fn check(history: &History, bound: StalenessBound, work: WorkBudget) -> Resu
 ///
 /// # Errors
 /// Returns an error in the same cases as [`check`].
-#[doc(hidden)]
 pub fn check_with_times(
     history: &History,
     timed: &History,

@@ -13,7 +13,6 @@ mod real_time;
 mod unread_appends;
 mod evidence;
 
-#[doc(hidden)]
 pub use evidence::WriteEvidence;
 pub use real_time::strictly_serializable;
 pub(crate) use real_time::strictly_serializable_by_reads;

@@ -63,7 +63,6 @@ use crate::{Criterion, WorkBudget};
 
 /// A Maelstrom workload: the service that clients request from the nodes.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
-#[non_exhaustive]
 pub enum Workload {
     /// An echo service that returns every payload.
     Echo,
@@ -115,7 +114,6 @@ impl Workload {
 
 /// Requirements on a run in addition to its workload's rules.
 #[derive(Clone, Debug, PartialEq)]
-#[non_exhaustive]
 pub struct Options {
     /// The required isolation levels, from [`Options::consistency_model`]. Only the strongest is
     /// checked.

@@ -74,7 +74,10 @@ impl Experiment {
         match self.system()? {
             System::Store(store) => store.check().map_err(|error| {
                 let (path, message) = error.split_once(": ").unwrap_or(("", &error));
-                Problem { path: format!("store.{path}"), message: message.to_owned() }
+                Problem {
+                    path: format!("store.{path}"),
+                    message: switchyard_text::Message::verbatim(message),
+                }
             }),
             System::Schedule(schedule) => schedule.check(),
             System::Model(model) => model.check(),
@@ -94,7 +97,10 @@ impl Experiment {
             (Some(only), None) => Ok(only),
             _ => Err(Problem {
                 path: String::new(),
-                message: format!("expected exactly one of {}", SYSTEM_KEYS.join(", ")),
+                message: switchyard_text::Message::verbatim(format!(
+                    "expected exactly one of {}",
+                    SYSTEM_KEYS.join(", ")
+                )),
             }),
         }
     }

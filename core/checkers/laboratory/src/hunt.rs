@@ -104,7 +104,7 @@ impl<'a> CounterexampleSearch<'a> {
             (SearchTarget::World(scenario), None) => scenario_search::find_counterexample(
                 scenario,
                 None,
-                scenario_search::random_faults(&scenario, seed),
+                scenario_search::random_faults(scenario, seed),
                 &self.condition,
                 seed,
             ),
@@ -299,7 +299,7 @@ impl<'a> CounterexampleSearch<'a> {
         else {
             let (scenario, faults) = scenario_search::control_plane_scenario(control, seed)?;
             return scenario_search::find_counterexample(
-                &scenario.into(),
+                &scenario,
                 Some(original),
                 faults,
                 &self.safety_condition(),

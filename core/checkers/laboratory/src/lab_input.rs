@@ -164,7 +164,7 @@ impl LabInput {
                     .builtin
                     .and_then(Builtin::liveness_condition)
                     .into_iter()
-                    .chain(scenario_search::suggested_conditions(&scenario))
+                    .chain(scenario_search::suggested_conditions(scenario))
                     .collect(),
                 ..with_title_and_summary(&scenario.title, &scenario.summary)
             },

@@ -54,7 +54,6 @@ mod event_queue;
 pub mod store;
 pub mod threat;
 // Public for the command line; it is not a stable interface.
-#[doc(hidden)]
 pub mod workbench;
 mod experiment;
 mod builtin;
@@ -67,7 +66,6 @@ pub use lab_input::LabInput;
 pub use model::TextbookModel;
 // Public for the laboratory's page; it is not a stable interface.
 pub use replicas::{EtcdTrace, Step};
-#[doc(hidden)]
 pub use replicas::{external, replay};
 pub use report::{Counterexample, LabInputInfo};
 pub use schedule::Schedule;

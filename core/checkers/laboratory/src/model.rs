@@ -73,8 +73,12 @@ impl TextbookModel {
                 ("paxos", "clients", *clients, paxos::CLIENTS_MAX, steps)
             }
         };
-        let invalid =
-            |path: &str, message| Err(Problem { path: format!("model.{key}.{path}"), message });
+        let invalid = |path: &str, message| {
+            Err(Problem {
+                path: format!("model.{key}.{path}"),
+                message: switchyard_text::Message::verbatim(message),
+            })
+        };
         if !(1..=max).contains(&count) {
             invalid(count_key, format!("expected 1 to {max}"))
         } else if steps.len() > STEPS_MAX {

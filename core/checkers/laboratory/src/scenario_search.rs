@@ -65,7 +65,7 @@ pub(super) fn suggested_conditions(scenario: &Scenario) -> Vec<Text> {
     conditions
 }
 
-/// Runs `config` with `seed` and `faults`. If the run meets `condition`, returns it shrunk, with
+/// Runs `scenario` with `seed` and `faults`. If the run meets `condition`, returns it shrunk, with
 /// the parameters reset to those of `original` where possible.
 pub(super) fn find_counterexample(
     scenario: &Scenario,
@@ -145,21 +145,21 @@ pub(super) fn find_counterexample(
     }))
 }
 
-/// Returns `config` with `steps` appended to its script.
+/// Returns `scenario` with `steps` appended to its script.
 pub(super) fn with_steps(scenario: &Scenario, steps: &[Step]) -> Scenario {
     let mut scenario = scenario.clone();
     scenario.script.extend_from_slice(steps);
     scenario
 }
 
-/// Returns `config` with `control` as its control plane.
+/// Returns `scenario` with `control` as its control plane.
 pub(super) fn with_control(scenario: &Scenario, control: ControlPolicy) -> Scenario {
     let mut scenario = scenario.clone();
     scenario.control = Some(control);
     scenario
 }
 
-/// Returns the text of a link that opens `config` in the playground at time `at`.
+/// Returns the text of a link that opens `scenario` in the playground at time `at`.
 pub(super) fn playground_link(scenario: Scenario, at: Time) -> String {
     let mut run_link = RunLink::from_scenario(scenario);
     run_link.at = at;

@@ -156,7 +156,10 @@ impl Schedule {
 
     pub(super) fn check(&self) -> Result<(), Problem> {
         let invalid = |path: &str, message: String| {
-            Err(Problem { path: format!("schedule.{path}"), message })
+            Err(Problem {
+                path: format!("schedule.{path}"),
+                message: switchyard_text::Message::verbatim(message),
+            })
         };
 
         let plan = self.control.build();
@@ -164,7 +167,7 @@ impl Schedule {
             return invalid("control", "expected a protocol, such as raft".to_owned());
         };
         if let Err((key, message)) = plan.check() {
-            return invalid(&format!("control.{}.{key}", self.control.key()), message);
+            return invalid(&format!("control.{}.{key}", self.control.key()), message.into());
         }
         if self.learners > 0 && !capabilities.membership {
             return invalid("learners", "this protocol has no learners".to_owned());
@@ -214,7 +217,10 @@ impl Schedule {
                     "{key} has no message {kind:?}: expected one of {expected}{}",
                     spelling_hint(&message_ref.kind, &message_kinds)
                 );
-                return Err(Problem { path: format!("schedule.steps.{index}"), message });
+                return Err(Problem {
+                    path: format!("schedule.steps.{index}"),
+                    message: switchyard_text::Message::verbatim(message),
+                });
             }
         }
         Ok(())

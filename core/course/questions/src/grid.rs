@@ -41,7 +41,6 @@ const QUOTED_ROWS_MAX: usize = 3;
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
 #[cfg_attr(feature = "schema", derive(schemars::JsonSchema))]
 #[serde(rename_all = "camelCase")]
-#[non_exhaustive]
 pub struct Grid {
     /// The columns, from left to right.
     pub columns: Vec<GridColumn>,
@@ -58,7 +57,6 @@ pub struct Grid {
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 #[cfg_attr(feature = "schema", derive(schemars::JsonSchema))]
 #[serde(rename_all = "camelCase")]
-#[non_exhaustive]
 pub struct GridColumn {
     /// The heading as it was pasted, which may be empty.
     pub heading: String,
@@ -72,7 +70,6 @@ pub struct GridColumn {
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
 #[cfg_attr(feature = "schema", derive(schemars::JsonSchema))]
 #[serde(rename_all = "camelCase")]
-#[non_exhaustive]
 pub enum Meaning {
     /// The column is left out.
     Unused,

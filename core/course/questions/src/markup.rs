@@ -13,7 +13,6 @@ pub use switchyard_text::Language as Lang;
 #[derive(Clone, Debug, PartialEq, Eq, Serialize)]
 #[cfg_attr(feature = "schema", derive(schemars::JsonSchema))]
 #[serde(untagged)]
-#[non_exhaustive]
 pub enum Markup {
     /// Plain text.
     Text(String),
@@ -27,7 +26,6 @@ pub enum Markup {
         children: Vec<Markup>,
     },
     /// An SVG element of a diagram.
-    #[non_exhaustive]
     Svg {
         /// The element's tag name.
         tag: &'static str,

@@ -3,10 +3,8 @@
 //! `question.rs` draws the random questions of practice and homework, `practice.rs` checks a
 //! student's entries, and `figure.rs` has the diagram.
 
-#[doc(hidden)]
 pub mod figure;
 pub mod practice;
-#[doc(hidden)]
 pub mod question;
 
 use crate::markup::{Lang, Markup, table, table_row};

@@ -184,7 +184,6 @@ pub fn solve(text: &str) -> Answers {
 
 /// Solves `text` like [`solve`], and also returns the first notes of all cases. They include notes
 /// on a case's unused top-level fields, which its answer omits.
-#[doc(hidden)]
 pub fn solve_with_notes(text: &str) -> (Answers, Vec<Note>) {
     let mut notes = Vec::new();
     let mut answers = Answers { text: String::new(), all_solved: true };

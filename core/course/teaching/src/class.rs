@@ -48,7 +48,6 @@ use unread::is_run_link;
 
 pub(crate) use exported_table::{is_value_like, starts_with_header};
 pub(crate) use headings::{ColumnKind, classify_heading};
-#[doc(hidden)]
 pub use {
     canvas::CanvasGradebook,
     exported_table::{Attempt, CellDamage},
@@ -85,7 +84,6 @@ pub struct GradedClass {
 /// One completion code of one student, or a student without a code.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize)]
 #[cfg_attr(feature = "schema", derive(schemars::JsonSchema))]
-#[non_exhaustive]
 pub struct ClassEntry {
     /// The entry's line number in the text, counted from 1.
     pub line: usize,
@@ -122,7 +120,6 @@ pub struct ClassEntry {
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize)]
 #[cfg_attr(feature = "schema", derive(schemars::JsonSchema))]
 #[serde(rename_all = "snake_case")]
-#[non_exhaustive]
 pub enum CodeVerdict {
     /// The code's inputs solve the exercise.
     Solved,
@@ -416,7 +413,6 @@ fn is_level_code(code: &str) -> bool {
 
 /// Returns a group number for each text that occurs more than once. Groups are numbered from 1, in
 /// order of first repetition. An empty text is in no group.
-#[doc(hidden)]
 pub fn identical_groups(texts: &[&str]) -> Vec<Option<usize>> {
     let mut seen = BTreeSet::new();
     let mut groups = BTreeMap::new();

@@ -8,8 +8,7 @@
 //! answers weeks after the sheets.
 //!
 //! ```
-//! # mod switchyard { pub use switchyard_teaching::homework; }
-//! use switchyard::homework::{Homework, HomeworkOptions};
+//! use switchyard_teaching::homework::{Homework, HomeworkOptions};
 //!
 //! let mut options = HomeworkOptions::default();
 //! options.table = "P1 0 8, P2 1 4, P3 2 9, P4 3 5".to_owned();
@@ -72,7 +71,6 @@ const DEFAULT_POLICIES: [SchedulingMethod; 3] =
 #[derive(Clone, Debug, Deserialize)]
 #[cfg_attr(feature = "schema", derive(schemars::JsonSchema))]
 #[serde(default, deny_unknown_fields, rename_all = "camelCase")]
-#[non_exhaustive]
 pub struct HomeworkOptions {
     /// The jobs, one in each line: name, arrival, burst, and optionally priority and deadline. A
     /// burst such as `3 (2) 2` has I/O. The text may be a whole printed question.
@@ -133,7 +131,6 @@ pub struct HomeworkOptions {
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Deserialize)]
 #[cfg_attr(feature = "schema", derive(schemars::JsonSchema))]
 #[serde(rename_all = "lowercase")]
-#[non_exhaustive]
 pub enum HomeworkSubject {
     /// The schedules of jobs that run once.
     #[default]
@@ -223,7 +220,6 @@ impl Homework {
 
     /// Returns the rules in [`HomeworkOptions`] that were changed although no chosen policy uses
     /// them.
-    #[doc(hidden)]
     pub fn unused_options(&self) -> Vec<&'static str> {
         let Questions::Scheduling { methods, sheets, .. } = &self.questions else {
             return Vec::new();

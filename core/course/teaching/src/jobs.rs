@@ -8,22 +8,18 @@
 pub mod table;
 mod method;
 mod job_set;
-#[doc(hidden)]
 pub mod periodic;
-#[doc(hidden)]
 pub mod practice;
-#[doc(hidden)]
 pub mod question;
 mod snapshot;
 
-#[doc(hidden)]
 pub use {
     job_set::{JobSet, Solution},
     method::{FeedbackLevel, SchedulingMethod, Settings},
 };
 
 use switchyard_base::clock::{Duration, Time};
-use switchyard_scenario::{Problem, Scenario, TaskSpec};
+use switchyard_scenario::TaskSpec;
 
 /// The maximum number of jobs in a [`JobSet`].
 pub const JOBS_MAX: usize = 200;

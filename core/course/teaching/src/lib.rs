@@ -9,6 +9,5 @@ pub mod optimum;
 pub mod homework;
 pub mod class;
 
-#[doc(hidden)]
 pub use switchyard_questions::pasting;
 pub use switchyard_questions::{markup, timestamps};

@@ -10,7 +10,7 @@ use std::fmt;
 use std::iter::Sum;
 use std::ops::{Add, AddAssign, Mul, Sub, SubAssign};
 use std::str::FromStr;
-use switchyard_text::{localise, phrase};
+use switchyard_text::{message, phrase};
 
 /// Microseconds in one second.
 pub const MICROS_PER_SECOND: u64 = 1_000_000;
@@ -154,13 +154,13 @@ impl ParseDurationError {
 impl fmt::Display for ParseDurationError {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         if self.is_too_long {
-            return f.write_str(&localise!(
+            return f.write_str(&message!(
                 "{:?} is too long a time: expected at most 104166d, about 285 years",
                 "时间“{}”过长：最多 104166d，约 285 年",
                 self.text
             ));
         }
-        f.write_str(&localise!(
+        f.write_str(&message!(
             "{:?} is not a time: expected a number of seconds from 0 up, or one with a unit such \
              as 250us, 10ms, 1.5s, 2m, 1h, 3d",
             "“{}”不是时间：应为不小于 0 的秒数，或带单位的时间，如 250us、10ms、1.5s、2m、1h、3d",
@@ -192,7 +192,6 @@ type Term = (f64, Option<f64>);
 /// `parse_term` parses each term, and a lone number without a unit is multiplied by `default_unit`.
 /// If there are several terms, each needs a smaller unit than the previous one, so `1h30` and
 /// `1m 5m` are rejected.
-#[doc(hidden)]
 pub fn parse_compound_seconds(
     text: &str,
     default_unit: f64,

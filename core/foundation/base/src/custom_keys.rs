@@ -9,7 +9,7 @@
 use crate::hint::truncate_for_message;
 use std::any::Any;
 use std::cell::RefCell;
-use switchyard_text::localise;
+use switchyard_text::{Message, message};
 
 const PREFIX: &str = "custom/";
 
@@ -64,10 +64,10 @@ pub(crate) fn write(custom: CustomEntry) -> String {
 }
 
 /// Returns the entry that was serialized as `key`, or `None` if `key` names no custom policy.
-pub(crate) fn resolve_key(family: &str, key: &str) -> Result<Option<&'static dyn Any>, String> {
+pub(crate) fn resolve_key(family: &str, key: &str) -> Result<Option<&'static dyn Any>, Message> {
     if let Some(key) = key.strip_prefix(PREFIX) {
         let key = truncate_for_message(key);
-        return Err(localise!(
+        return Err(message!(
             "the {family} policy {key:?} is custom Rust code, which a file or a link cannot hold",
             "{family} 策略“{key}”是自定义的 Rust 代码，无法保存在文件或链接中"
         ));
@@ -77,7 +77,7 @@ pub(crate) fn resolve_key(family: &str, key: &str) -> Result<Option<&'static dyn
         let mut matches = written.iter().flatten().filter(is_match);
         let Some(first) = matches.next() else { return Ok(None) };
         if matches.any(|other| !std::ptr::addr_eq(other.entry, first.entry)) {
-            return Err(localise!(
+            return Err(message!(
                 "two custom {family} policies have the key {key:?}: rename one",
                 "有两个自定义 {family} 策略的键都是“{key}”：请给其中一个改名"
             ));

@@ -20,7 +20,7 @@ pub use spec::{Arrivals, Distribution, Keys};
 
 use crate::clock::{Duration, LONGEST_MICROS, Time};
 use crate::rng::Rng;
-use switchyard_text::localise;
+use switchyard_text::{Message, message};
 use ziggurat::Ziggurat;
 
 /// Maximum σ of a lognormal distribution. Above it, nearly every draw is zero or
@@ -76,7 +76,7 @@ impl Sampler {
     ///
     /// # Errors
     /// Returns an error if [`Distribution::check`] fails.
-    pub fn new(distribution: &Distribution) -> Result<Self, String> {
+    pub fn new(distribution: &Distribution) -> Result<Self, Message> {
         distribution.check().map_err(|(_, message)| message)?;
 
         let tables = Ziggurat::tables();
@@ -179,7 +179,7 @@ impl Distribution {
                 } else {
                     param_error(
                         "sigma",
-                        localise!(
+                        message!(
                             "sigma is {sigma}: expected a number from 0 to {SIGMA_MAX}",
                             "sigma 为 {sigma}：应为 0 到 {SIGMA_MAX} 的数"
                         ),
@@ -193,7 +193,7 @@ impl Distribution {
                 } else {
                     param_error(
                         "shape",
-                        localise!(
+                        message!(
                             "shape is {shape}: expected a number from {SHAPE_MIN} up",
                             "shape 为 {shape}：应为不小于 {SHAPE_MIN} 的数"
                         ),
@@ -204,7 +204,7 @@ impl Distribution {
                 if !(0.0..=1.0).contains(&p) {
                     return param_error(
                         "p",
-                        localise!(
+                        message!(
                             "p is {p}: expected a probability from 0 to 1",
                             "p 为 {p}：应为 0 到 1 的概率"
                         ),
@@ -243,9 +243,9 @@ const SHAPE_MIN: f64 = 0.01;
 
 /// The path of an invalid parameter and a message with what was expected. The path is empty if the
 /// distribution has no named parameters.
-pub type Fault = (String, String);
+pub type Fault = (String, Message);
 
-fn param_error(param: &'static str, message: String) -> Result<(), Fault> {
+fn param_error(param: &'static str, message: Message) -> Result<(), Fault> {
     Err((param.to_owned(), message))
 }
 
@@ -253,7 +253,7 @@ fn check_positive(param: &'static str, length: Duration) -> Result<(), Fault> {
     if length.is_zero() {
         param_error(
             param,
-            localise!(
+            message!(
                 "{param} is 0: expected a length of time above 0",
                 "{param} 为 0：应为大于 0 的时长"
             ),
@@ -269,7 +269,7 @@ fn check_ordered(low: Duration, high: Duration) -> Result<(), Fault> {
     } else {
         param_error(
             "low",
-            localise!(
+            message!(
                 "low is {low} and high is {high}: expected low to be at most high",
                 "low 为 {low}，high 为 {high}：low 不能大于 high"
             ),
@@ -283,7 +283,7 @@ fn check_not_too_long(param: &'static str, length: Duration) -> Result<(), Fault
     } else {
         param_error(
             param,
-            localise!(
+            message!(
                 "{length} is too long: expected at most {}",
                 "{length} 太长：最多为 {}",
                 Time(LONGEST_MICROS)
@@ -460,7 +460,7 @@ mod tests {
             ),
         ] {
             assert_eq!(
-                distribution.check().map_err(|(_, message)| message),
+                distribution.check().map_err(|(_, message)| message.to_string()),
                 Err(message.to_owned())
             );
         }

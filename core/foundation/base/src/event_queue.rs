@@ -41,7 +41,6 @@ pub enum EventRank {
 }
 
 /// A group of entries with similar delays, which share a sorted queue.
-#[doc(hidden)]
 #[derive(Clone, Copy, Debug)]
 #[non_exhaustive]
 pub enum Lane {
@@ -151,7 +150,6 @@ impl<T: Copy> EventQueue<T> {
 
     /// Adds an item like [`EventQueue::push`], but faster if the entries of `lane` are added nearly
     /// in the order of their due times.
-    #[doc(hidden)]
     #[inline]
     pub fn push_to_lane(&mut self, lane: Lane, at: Time, item: T) {
         let entry = Entry { at: at.0, order: self.next_order(lane.rank()) | NO_SLOT, item };
@@ -167,7 +165,6 @@ impl<T: Copy> EventQueue<T> {
     }
 
     /// Removes every entry that holds `item` and has no [`TimerId`]. This scans all entries.
-    #[doc(hidden)]
     pub fn remove_matching(&mut self, item: T)
     where
         T: PartialEq,
@@ -199,7 +196,6 @@ impl<T: Copy> EventQueue<T> {
     /// Reschedules a timer, like [`EventQueue::cancel`] followed by [`EventQueue::set_timer`].
     /// `rank` and `item` must be those that `id` was set with. A timeout that is postponed
     /// repeatedly does not move in the heap until it reaches the top.
-    #[doc(hidden)]
     #[inline]
     pub fn reset_timer(&mut self, id: TimerId, at: Time, rank: EventRank, item: T) -> TimerId {
         let Some(queued) =
@@ -267,7 +263,6 @@ impl<T: Copy> EventQueue<T> {
 
     /// Returns the due time of the earliest entry, if that is known without a search to be in
     /// [`Lane::Transit`].
-    #[doc(hidden)]
     #[inline]
     pub fn peek_message(&self) -> Option<Time> {
         let message = self.lanes[Lane::Transit as usize].first()?;
@@ -276,7 +271,6 @@ impl<T: Copy> EventQueue<T> {
 
     /// Removes and returns the item that [`EventQueue::peek_message`] just found. Panics if that
     /// returned `None`.
-    #[doc(hidden)]
     #[inline]
     pub fn pop_peeked_message(&mut self) -> T {
         self.len -= 1;

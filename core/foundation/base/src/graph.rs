@@ -6,7 +6,7 @@
 use crate::hint::spelling_hint;
 use crate::order::CollectOrdered as _;
 use std::collections::BTreeMap;
-use switchyard_text::localise;
+use switchyard_text::{Message, message};
 
 /// Maximum number of edges in a graph.
 pub const DEPENDENCIES_MAX: usize = 1_000_000;
@@ -17,7 +17,7 @@ pub struct DependencyError {
     /// Index of the vertex.
     pub vertex: usize,
     /// Description of the error.
-    pub message: String,
+    pub message: Message,
 }
 
 /// A task dependency graph. The predecessor and successor lists hold vertices in the order of the
@@ -61,7 +61,7 @@ impl Graph {
     /// Returns an error if a dependency's name is unknown or ambiguous, if a vertex depends on
     /// itself directly or indirectly, or if there are more than [`DEPENDENCIES_MAX`] edges.
     pub fn new(vertices: &[(Option<&str>, &[String])]) -> Result<Self, DependencyError> {
-        let fault = |vertex: usize, message: String| Err(DependencyError { vertex, message });
+        let fault = |vertex: usize, message: Message| Err(DependencyError { vertex, message });
 
         // A name that two vertices have maps to `None`.
         let mut index_by_name: BTreeMap<&str, Option<u32>> = BTreeMap::new();
@@ -88,7 +88,7 @@ impl Graph {
                     Some(None) => {
                         return fault(
                             vertex,
-                            localise!(
+                            message!(
                                 "more than one task is called {name:?}",
                                 "有多个任务名为“{name}”"
                             ),
@@ -98,7 +98,7 @@ impl Graph {
                         let names: Vec<_> = index_by_name.keys().copied().collect();
                         return fault(
                             vertex,
-                            localise!(
+                            message!(
                                 "there is no task {name:?}{}",
                                 "没有任务“{name}”{}",
                                 spelling_hint(name, &names)
@@ -112,7 +112,7 @@ impl Graph {
             if edges > DEPENDENCIES_MAX {
                 return fault(
                     vertex,
-                    localise!(
+                    message!(
                         "more than {DEPENDENCIES_MAX} dependencies in all",
                         "依赖关系总数超过 {DEPENDENCIES_MAX}"
                     ),
@@ -138,7 +138,7 @@ impl Graph {
             let names: Vec<_> = cycle.iter().chain(cycle.first()).map(name).collect();
             return fault(
                 cycle[0] as usize,
-                localise!(
+                message!(
                     "tasks wait for each other: {}",
                     "任务互相等待：{}",
                     names.join(" after ")

@@ -1,15 +1,14 @@
 //! Helpers for error messages: "did you mean" suggestions, and truncation of long texts.
 
-use switchyard_text::suggestion_suffix;
+use switchyard_text::{Message, suggestion_suffix};
 
 /// Returns ` (did you mean "x"?)` for the candidate closest to `word`, or an empty string if none
 /// is close. One edit is allowed per three letters of the candidate, and two at most.
-pub fn spelling_hint(word: &str, candidates: &[&str]) -> String {
-    suggestion_suffix(nearest_word(word, candidates)).into()
+pub fn spelling_hint(word: &str, candidates: &[&str]) -> Message {
+    suggestion_suffix(nearest_word(word, candidates))
 }
 
 /// Returns the candidate that [`spelling_hint`] would suggest.
-#[doc(hidden)]
 pub fn nearest_word<'a>(word: &str, candidates: &[&'a str]) -> Option<&'a str> {
     // Skip very long words, which are costly to compare and unlikely to be close to a candidate.
     if word.len() > 64 {

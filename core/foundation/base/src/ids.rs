@@ -164,7 +164,6 @@ impl Resources {
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub struct Speed(pub u32);
 
-#[doc(hidden)]
 impl Speed {
     const NORMAL: u32 = 1_000;
 

@@ -130,7 +130,6 @@ pub struct Function {
 
 /// A parameter that a script declares by `const patience = param(10, 0, 60);`.
 #[derive(Clone, Debug, PartialEq, Serialize, Deserialize)]
-#[non_exhaustive]
 pub struct Slider {
     /// The name of the constant.
     pub name: String,
@@ -146,7 +145,7 @@ pub struct Slider {
 }
 
 impl Slider {
-    #[doc(hidden)]
+    /// Creates a slider with a value and its bounds.
     pub fn new(name: String, [value, min, max]: [f64; 3], is_whole: bool) -> Self {
         Self { name, value, min, max, is_whole }
     }

@@ -13,7 +13,6 @@ macro_rules! static_text {
     };
 }
 
-#[doc(hidden)]
 pub mod program;
 pub mod clock;
 pub mod numbers;

@@ -11,14 +11,12 @@ mod keyed;
 mod param;
 mod protocols;
 mod read;
-#[doc(hidden)]
 pub mod script;
 mod stack;
 
 pub use custom::{CUSTOM_INDEX, Extensible};
 pub use keyed::KeyedValues;
 pub use param::{LIST_MAX, Param, ParamKind, Value, Values};
-#[doc(hidden)]
 pub use protocols::Protocols;
 // A stack is a list of policies that are consulted in order.
 pub use stack::{STACK_MAX, Stack};
@@ -30,7 +28,7 @@ use script::{Script, ScriptSupport};
 use serde::ser::SerializeMap;
 use serde::{Serialize, Serializer};
 use std::fmt;
-use switchyard_text::localise;
+use switchyard_text::{Message, message};
 
 /// A table of policies that all build the same type of object.
 pub trait Family: 'static {
@@ -197,34 +195,30 @@ impl<F: Family> Policy<F> {
     /// # Errors
     /// Returns an error if there is no such parameter or `value` is invalid for it. The message
     /// describes what is accepted.
-    pub fn set(&mut self, key: &str, value: Value) -> Result<(), String> {
+    pub fn set(&mut self, key: &str, value: Value) -> Result<(), Message> {
         let index = self.param_index(key)?;
         let kind = self.entry().params[index].kind;
         if !kind.allows(&value) {
-            return Err(localise!(
-                "{key} of {} takes {kind}",
-                "{} 的 {key} 应为{kind}",
-                self.key()
-            ));
+            return Err(message!("{key} of {} takes {kind}", "{} 的 {key} 应为{kind}", self.key()));
         }
         self.values.0[index] = value;
         Ok(())
     }
 
     /// Returns the index of the parameter `key`, or an error that lists the valid keys.
-    fn param_index(&self, key: &str) -> Result<usize, String> {
+    fn param_index(&self, key: &str) -> Result<usize, Message> {
         let params = self.entry().params;
         params.iter().position(|param| param.key == key).ok_or_else(|| {
             let valid_keys: Vec<_> = params.iter().map(|param| param.key).collect();
             if valid_keys.is_empty() {
-                localise!(
+                message!(
                     "{} has no parameters, so not {key:?}",
                     "{} 没有参数，所以也没有“{key}”",
                     self.key()
                 )
             } else {
                 let hint = spelling_hint(key, &valid_keys);
-                localise!(
+                message!(
                     "{} has no parameter {key:?}: expected one of {}{hint}",
                     "{} 没有参数“{key}”：可用的有 {}{hint}",
                     self.key(),

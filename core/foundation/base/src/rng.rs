@@ -50,7 +50,6 @@ fn output(first: u64, last: u64) -> u64 {
 }
 
 /// Converts 64 random bits to a uniform number in [0, 1) that is a multiple of 2⁻⁵³.
-#[doc(hidden)]
 #[inline]
 pub fn to_fraction(bits: u64) -> f64 {
     // The top 53 bits, divided by 2⁵³.
@@ -64,7 +63,6 @@ fn keyed_seed(seed: u64, [first, second]: [u64; 2]) -> u64 {
 
 /// The results of [`Rng::derive_seed`] for one seed and one first word of the key. Keeping the
 /// family saves two thirds of the work for each of them.
-#[doc(hidden)]
 #[derive(Clone, Copy, Debug)]
 pub struct SeedFamily(u64);
 

@@ -1,5 +1,5 @@
 //! English and Chinese text: the `Language` type, bilingual strings, templates with placeholders,
-//! and the macros for errors and notes: [`phrase!`], [`message!`] and [`localise!`].
+//! and the macros for errors and notes: [`phrase!`] and [`message!`].
 //!
 //! This crate must not depend on any other crate of the project. Use it through the crates that
 //! re-export it. Its own API has no compatibility guarantee.
@@ -7,7 +7,7 @@
 mod messages;
 mod selection;
 
-pub use messages::{Message, Phrase, format_selected, suggestion_suffix, with_bilingual_error};
+pub use messages::{Message, Phrase, suggestion_suffix};
 pub use selection::{select_language, selected_language, with_language};
 
 use serde::{Deserialize, Serialize};
@@ -122,7 +122,6 @@ impl Language {
     }
 
     /// Joins the non-empty `sentences` into a paragraph. Chinese has no space between them.
-    #[doc(hidden)]
     pub fn join_sentences(self, sentences: impl IntoIterator<Item = String>) -> String {
         let sentences: Vec<_> =
             sentences.into_iter().filter(|sentence| !sentence.is_empty()).collect();

@@ -3,11 +3,10 @@
 //! | Macro | Result | Use |
 //! | --- | --- | --- |
 //! | `phrase!` | [`Phrase`] | a fixed text, also in a constant |
-//! | `message!` | [`Message`] | a text with arguments, for a constructor such as `Problem::new` |
-//! | `localise!` | `String` | `Err(String)` and `Display`, in the selected language |
+//! | `message!` | [`Message`] | a text with arguments |
 //!
-//! A `String` in the selected language is only for display. Anything that is stored, exported or
-//! hashed takes [`Message::english`].
+//! An error holds a [`Message`], so its language is chosen only where it is displayed. Anything
+//! that is stored, exported or hashed takes [`Message::english`].
 
 use crate::{Language, selected_language, with_language};
 use serde::{Deserialize, Serialize};
@@ -54,42 +53,22 @@ macro_rules! phrase {
 #[macro_export]
 macro_rules! message {
     ($en:literal, $zh:literal $(, $argument:expr)* $(,)?) => {
-        $crate::format_both!($crate::Message::new, $en, $zh, [] $($argument,)*)
+        $crate::format_both!($en, $zh, [] $($argument,)*)
     };
 }
 
-/// Formats like [`message!`], but returns a `String` in the selected language.
-///
-/// ```
-/// use switchyard_text::{Language, localise, with_language};
-/// let name = "w3";
-/// let describe = || localise!("{name} is down", "{name} 已宕机");
-/// assert_eq!(describe(), "w3 is down");
-/// assert_eq!(with_language(Language::Zh, describe), "w3 已宕机");
-/// ```
-///
-/// ```compile_fail
-/// let text = switchyard_text::localise!("w3 is down");
-/// ```
-#[macro_export]
-macro_rules! localise {
-    ($en:literal, $zh:literal $(, $argument:expr)* $(,)?) => {
-        $crate::format_both!($crate::format_selected, $en, $zh, [] $($argument,)*)
-    };
-}
-
-/// Evaluates each argument once, and calls a function with the English and the Chinese
-/// `format_args!`. This is the shared part of [`message!`] and [`localise!`].
+/// Evaluates each argument once, and formats the English and the Chinese text. Use [`message!`]
+/// instead.
 #[macro_export]
 macro_rules! format_both {
-    ($function:path, $en:literal, $zh:literal, [$($bound:ident)*] $next:expr, $($rest:tt)*) => {
+    ($en:literal, $zh:literal, [$($bound:ident)*] $next:expr, $($rest:tt)*) => {
         // Hygiene makes `value` a different variable at each level of the recursion.
         match &$next {
-            value => $crate::format_both!($function, $en, $zh, [$($bound)* value] $($rest)*),
+            value => $crate::format_both!($en, $zh, [$($bound)* value] $($rest)*),
         }
     };
-    ($function:path, $en:literal, $zh:literal, [$($bound:ident)*]) => {
-        $function(format_args!($en $(, $bound)*), format_args!($zh $(, $bound)*))
+    ($en:literal, $zh:literal, [$($bound:ident)*]) => {
+        $crate::Message::new(format_args!($en $(, $bound)*), format_args!($zh $(, $bound)*))
     };
 }
 
@@ -126,11 +105,11 @@ impl Phrase {
 /// ```compile_fail,E0277
 /// let message: switchyard_text::Message = "the run is over".into();
 /// ```
-#[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord, Serialize, Deserialize)]
+#[derive(Clone, Debug, Default, PartialEq, Eq, PartialOrd, Ord, Serialize, Deserialize)]
 pub struct Message(Box<Translations>);
 
 /// The content of a [`Message`]. A box makes the code that passes a message on smaller.
-#[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord, Serialize, Deserialize)]
+#[derive(Clone, Debug, Default, PartialEq, Eq, PartialOrd, Ord, Serialize, Deserialize)]
 struct Translations {
     english: String,
     chinese: Option<String>,
@@ -141,7 +120,7 @@ impl Message {
     #[cold]
     #[inline(never)]
     pub fn new(english: Arguments<'_>, chinese: Arguments<'_>) -> Self {
-        Self::from_fn(|| format_selected(english, chinese))
+        Self::from_fn(|| fmt::format(selected_language().pick(english, chinese)))
     }
 
     /// Creates a message by calling `describe` once with each language selected.
@@ -151,8 +130,12 @@ impl Message {
         Self(Box::new(Translations { english, chinese }))
     }
 
-    /// Wraps a text that needs no translation: a name, a number, another program's output, or an
-    /// error that is already in the selected language.
+    /// Returns the text of `error` in both languages.
+    pub fn from_error(error: impl Display) -> Self {
+        Self::from_fn(|| error.to_string())
+    }
+
+    /// Wraps a text that needs no translation: a name, a number or another program's output.
     pub fn verbatim(text: impl Into<String>) -> Self {
         Self(Box::new(Translations { english: text.into(), chinese: None }))
     }
@@ -168,35 +151,12 @@ impl Message {
     }
 }
 
-/// Runs `attempt` in English, and again in Chinese if it fails, for an error that is both stored
-/// in English and shown. A failed attempt must be a quick validation without side effects.
-///
-/// # Errors
-/// Returns the error of `attempt` in both languages.
-pub fn with_bilingual_error<T, E: Display>(
-    mut attempt: impl FnMut() -> Result<T, E>,
-) -> Result<T, Message> {
-    let mut attempt_in =
-        |language| with_language(language, || attempt().map_err(|error| error.to_string()));
-    attempt_in(Language::En).map_err(|english| {
-        let chinese = attempt_in(Language::Zh).err();
-        Message(Box::new(Translations { english, chinese }))
-    })
-}
-
 /// Returns the suffix ` (did you mean "x"?)`, or an empty message if there is no `suggestion`.
 pub fn suggestion_suffix(suggestion: Option<&str>) -> Message {
     match suggestion {
         Some(word) => message!(" (did you mean {word:?}?)", "（是否应为“{word}”？）"),
         None => Phrase::EMPTY.into(),
     }
-}
-
-/// Formats the text in the selected language. Use [`localise!`] instead.
-#[cold]
-#[inline(never)]
-pub fn format_selected(english: Arguments<'_>, chinese: Arguments<'_>) -> String {
-    fmt::format(selected_language().pick(english, chinese))
 }
 
 impl Display for Phrase {
@@ -208,6 +168,23 @@ impl Display for Phrase {
 impl Display for Message {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         f.write_str(self.get(selected_language()))
+    }
+}
+
+impl std::error::Error for Message {}
+
+impl std::ops::Deref for Message {
+    type Target = str;
+
+    /// Returns the text that is displayed.
+    fn deref(&self) -> &str {
+        self.get(selected_language())
+    }
+}
+
+impl PartialEq<&str> for Message {
+    fn eq(&self, text: &&str) -> bool {
+        **self == **text
     }
 }
 
@@ -254,15 +231,9 @@ mod tests {
     }
 
     #[test]
-    fn a_failed_attempt_has_its_error_in_both_languages() {
-        let error = with_bilingual_error(|| Err::<(), _>(localise!("full", "已满"))).unwrap_err();
-        assert_eq!(error, phrase!("full", "已满").into());
-    }
-
-    #[test]
-    fn a_successful_attempt_is_not_repeated() {
-        let mut attempts = vec![Ok::<_, String>(()); 2];
-        with_bilingual_error(|| attempts.remove(0)).unwrap();
-        assert_eq!(attempts.len(), 1);
+    fn an_error_that_displays_a_message_keeps_both_languages() {
+        let error: Box<dyn std::error::Error> = Box::new(message!("full", "已满"));
+        assert_eq!(error.to_string(), "full");
+        assert_eq!(Message::from_error(error).get(Language::Zh), "已满");
     }
 }

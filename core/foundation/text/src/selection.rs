@@ -1,5 +1,5 @@
-//! The language in which the current thread formats errors and notes (warnings about the input).
-//! The default is English.
+//! The language in which the current thread displays errors and notes (warnings about the input).
+//! The default is English, and the page selects its reader's language.
 
 use crate::Language;
 use std::cell::Cell;

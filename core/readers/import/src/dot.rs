@@ -170,7 +170,7 @@ fn task(
         None => Duration::SECOND,
         Some((value, position)) => value
             .parse::<Duration>()
-            .map_err(|error| ReadError::at(*position, Message::verbatim(error.to_string())))?,
+            .map_err(|error| ReadError::at(*position, Message::from_error(error)))?,
     };
     let amount = |key: &str| {
         attribute(key)

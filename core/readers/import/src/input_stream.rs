@@ -7,7 +7,7 @@ use super::{Format, decode_text, format_of, gzip};
 use std::io::{self, BufRead, BufReader, Cursor, Read};
 use switchyard_plaintext::encoding;
 use switchyard_scenario::{Scenario, ScenarioError, TEXT_LIMIT, VERSION};
-use switchyard_text::message;
+use switchyard_text::{Message, message};
 
 /// The number of bytes read at a time, and examined to detect the format.
 const BLOCK_BYTES: usize = 1 << 16;
@@ -38,14 +38,12 @@ impl<'a> InputStream<'a> {
 
     /// Returns the decompressed bytes read so far: at least the first 64 KiB, or the whole file if
     /// it is shorter.
-    #[doc(hidden)]
     pub fn head(&self) -> &[u8] {
         &self.head
     }
 
     /// Returns [`Self::head`] as UTF-8, with U+FFFD for other bytes. The web page recognises a format
     /// by it, because it carries no tables of other encodings.
-    #[doc(hidden)]
     pub fn utf8_head(&self) -> String {
         let repaired = String::from_utf8_lossy(&self.head);
         encoding::decode_utf8(repaired.as_bytes()).unwrap_or_default().into_owned()
@@ -206,5 +204,5 @@ impl BufRead for Lines<'_> {
 pub(super) fn scenario_error(error: io::Error) -> ScenarioError {
     error
         .downcast::<ScenarioError>()
-        .unwrap_or_else(|error| ScenarioError::without_position(error.to_string()))
+        .unwrap_or_else(|error| ScenarioError::without_position(Message::from_error(error)))
 }

@@ -15,16 +15,14 @@ mod dot;
 mod unsupported;
 mod gzip;
 mod input_stream;
-#[doc(hidden)]
+#[expect(missing_docs, reason = "many items only mirror a field of Kubernetes, and have its name")]
 pub mod kubernetes;
 mod locate;
 mod machine;
-#[doc(hidden)]
 pub mod quantity;
 mod multi_file;
 mod swf;
 pub mod table;
-#[doc(hidden)]
 pub mod tree;
 mod wfcommons;
 
@@ -36,10 +34,8 @@ use switchyard_text::{Message, Phrase, message, phrase};
 use table::{ColumnMap, TableError};
 
 pub use input_stream::{InputStream, open_long_scenario};
-#[doc(hidden)]
 pub use machine::MachineSize;
 pub use multi_file::open_several;
-#[doc(hidden)]
 pub use unsupported::UnsupportedFormat;
 
 /// The result of importing a file.
@@ -62,7 +58,7 @@ impl Imported {
     fn with_notes(mut self, notes: impl IntoIterator<Item = Message>) -> Self {
         for note in notes {
             self.scenario.notes.push(note.english().to_owned());
-            self.ignored.push(note.into());
+            self.ignored.push(note.to_string());
         }
         self
     }
@@ -133,7 +129,7 @@ pub fn open_with_loader(
     loader: FileLoader,
 ) -> Result<Imported, ScenarioError> {
     UnsupportedFormat::reject_if_detected(bytes)
-        .map_err(|kind| ScenarioError::without_position(kind.to_string()))?;
+        .map_err(|kind| ScenarioError::without_position(Message::from_error(kind)))?;
     let incoming = InputStream::new(bytes).map_err(input_stream::scenario_error)?;
     if let Some(format) = incoming.log_format(format, name) {
         input_stream::check_decompressed_size(bytes)?;
@@ -170,7 +166,6 @@ pub fn open_log(
 
 /// Imports a log like [`open_log`], using `map` to assign table headings to columns. The error
 /// identifies a missing column.
-#[doc(hidden)]
 pub fn open_log_with_columns(
     format: Format,
     name: &str,
@@ -188,7 +183,6 @@ pub fn open_log_with_columns(
 }
 
 /// Imports a table that is already decoded.
-#[doc(hidden)]
 pub fn open_table_text(
     name: &str,
     text: &str,
@@ -199,7 +193,6 @@ pub fn open_table_text(
 }
 
 /// Imports a table from memory, using `map` to assign headings to columns.
-#[doc(hidden)]
 pub fn open_table_with_columns(
     name: &str,
     bytes: &[u8],
@@ -299,7 +292,6 @@ pub fn decode_file(bytes: &[u8]) -> Result<Cow<'_, str>, ScenarioError> {
 
 /// Decodes a file like [`decode_file`], but only from UTF-8. A program that calls only this function
 /// carries no tables of other encodings.
-#[doc(hidden)]
 pub fn decode_utf8_file(bytes: &[u8]) -> Result<Cow<'_, str>, ScenarioError> {
     check_size(bytes)?;
     check_signature(bytes)?;
@@ -313,7 +305,6 @@ pub fn decode_utf8_file(bytes: &[u8]) -> Result<Cow<'_, str>, ScenarioError> {
 }
 
 /// Decodes a file, or a block of whole lines from it, without a size limit.
-#[doc(hidden)]
 pub fn decode_text(bytes: &[u8]) -> Result<Cow<'_, str>, ScenarioError> {
     check_signature(bytes)?;
     check_text(encoding::decode(without_end_of_file(bytes)))

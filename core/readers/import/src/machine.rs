@@ -9,7 +9,6 @@ use switchyard_scenario::ScenarioError;
 use switchyard_text::{Message, message};
 
 /// The source of the size of a log's machine.
-#[doc(hidden)]
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum MachineSize {
     /// The log has to state or show the size.

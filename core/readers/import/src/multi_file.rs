@@ -132,5 +132,5 @@ fn locate_error(title: &str, input_files: &[InputFile], mut error: ScenarioError
 const DOCUMENT: &str = "document";
 
 fn prefix_error(name: &str, error: &ScenarioError) -> ScenarioError {
-    ScenarioError::without_position(format!("{name}: {error}"))
+    ScenarioError::without_position(message!("{name}: {error}", "{name}: {error}"))
 }

@@ -144,9 +144,9 @@ pub(super) fn parse_memory(node: &Node) -> Result<f64, ReadError> {
 mod tests {
     use super::*;
 
-    fn read(text: &str) -> Result<f64, String> {
+    fn read(text: &str) -> Result<f64, Message> {
         let node = switchyard_base::yaml::parse(text).expect("the text is valid YAML");
-        read_quantity(&node).map_err(|error| error.to_string())
+        read_quantity(&node).map_err(Message::from_error)
     }
 
     #[test]

@@ -47,12 +47,11 @@ use switchyard_base::order::CollectOrdered as _;
 use switchyard_plaintext::calendar;
 use switchyard_plaintext::invisible::remove_invisible;
 use switchyard_scenario::{LISTED_TASKS_MAX, ScenarioError, TaskSpec};
-use switchyard_text::{Message, Phrase, localise, message, phrase};
+use switchyard_text::{Message, Phrase, message, phrase};
 
 pub(super) use conventions::UNIX_TIME_RANGE;
 pub(super) use row::AMOUNT_MAX;
 pub(super) use sheet::{is_table, resembles_table};
-#[doc(hidden)]
 pub use {
     chooser::ColumnChooser,
     devices::parse_burst_list,
@@ -64,7 +63,6 @@ pub use {
 };
 
 /// The maximum size of a table exported from a course management system, in bytes.
-#[doc(hidden)]
 pub const COURSE_EXPORT_BYTES_MAX: usize = 4_000_000;
 
 /// The start of the line above each sheet, when a workbook with several sheets is converted to one
@@ -101,9 +99,8 @@ pub fn read(text: &str) -> Result<Table, ScenarioError> {
 }
 
 /// Returns the note that names the sheet that was chosen from a workbook with several.
-#[doc(hidden)]
-pub fn sheet_note(name: &str) -> String {
-    localise!(
+pub fn sheet_note(name: &str) -> Message {
+    message!(
         "only the sheet {:?} of the workbook is read: to read another, hide the rest",
         "只读取了工作表“{}”：如需读取另一张，请隐藏其余的工作表",
         switchyard_base::hint::truncate_for_message(name)
@@ -117,14 +114,12 @@ pub(super) const MEMORY_DROPPED_NOTE: Phrase = phrase!(
 );
 
 /// Reads a table, using the user's `map` to assign headings to columns.
-#[doc(hidden)]
 pub fn read_with_columns(text: &str, map: &ColumnMap) -> Result<Table, TableError> {
     read_for(text, map, Purpose::Scenario)
 }
 
 /// Reads only the names, arrivals, bursts, priorities and deadlines of a table, and notes its other
 /// columns. A second of the result stands for [`Table::exercise_unit`].
-#[doc(hidden)]
 pub fn read_exercise(text: &str, map: &ColumnMap) -> Result<Table, TableError> {
     read_for(text, map, Purpose::Exercise)
 }
@@ -132,12 +127,11 @@ pub fn read_exercise(text: &str, map: &ColumnMap) -> Result<Table, TableError> {
 fn read_for(text: &str, map: &ColumnMap, purpose: Purpose) -> Result<Table, TableError> {
     let ParsedTable { tasks, notes, trailing_note, time_units, exercise_unit, .. } =
         parse_table(text, map, purpose)?;
-    let notes = notes.into_iter().chain(trailing_note).map(String::from).collect();
+    let notes = notes.into_iter().chain(trailing_note).map(|note| note.to_string()).collect();
     Ok(Table { tasks, notes, time_units, exercise_unit })
 }
 
 /// Returns a heading for every column that the reader recognises.
-#[doc(hidden)]
 pub fn known_columns() -> impl Iterator<Item = &'static str> {
     names::KNOWN_COLUMNS.iter().map(|(_, headings)| headings[0])
 }

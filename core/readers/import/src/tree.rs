@@ -45,14 +45,15 @@ pub(super) fn format_names(names: &[String]) -> String {
     shown.join(", ") + ellipsis
 }
 
+/// Returns the error for a `node` that is not what was `expected`.
 pub fn unexpected_value_error(node: &Node, expected: impl Into<Message>) -> ReadError {
     let expected = expected.into();
     let found = match &node.value {
         Value::Null => message!("nothing", "空的"),
-        Value::Bool(value) => Message::verbatim(value.to_string()),
-        Value::Unsigned(value) => Message::verbatim(value.to_string()),
-        Value::Negative(value) => Message::verbatim(value.to_string()),
-        Value::Real(value) => Message::verbatim(value.to_string()),
+        Value::Bool(value) => Message::from_error(value),
+        Value::Unsigned(value) => Message::from_error(value),
+        Value::Negative(value) => Message::from_error(value),
+        Value::Real(value) => Message::from_error(value),
         Value::Text(text) => message!("the text {:?}", "文本“{}”", truncate_for_message(text)),
         Value::List(_) => message!("a list", "列表"),
         Value::Map(_) => message!("a map", "映射"),

@@ -6,11 +6,10 @@ mod detect;
 use crate::InputStream;
 use std::fmt;
 use switchyard_plaintext::encoding;
-use switchyard_text::{Message, Phrase, localise, message, phrase};
+use switchyard_text::{Message, Phrase, message, phrase};
 
 /// A kind of file that is recognised, but cannot be run.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-#[non_exhaustive]
 pub enum UnsupportedFormat {
     /// Jaeger's JSON.
     Jaeger,
@@ -195,7 +194,7 @@ impl UnsupportedFormat {
 
 impl fmt::Display for UnsupportedFormat {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
-        f.write_str(&localise!(
+        f.write_str(&message!(
             "this is {}, which cannot be used here: {}",
             "这是 {}，不能在这里使用。{}",
             self.name(),

@@ -182,7 +182,7 @@ fn decode_files(files: &[File]) -> Result<Vec<Cow<'_, str>>, ClusterError> {
             let bytes =
                 InputStream::new(&bytes[..]).and_then(|file| file.bytes(remaining_bytes + 1));
             let bytes = bytes.map_err(|error| {
-                file_error(name, &ScenarioError::without_position(error.to_string()))
+                file_error(name, &ScenarioError::without_position(Message::from_error(error)))
             })?;
             remaining_bytes = remaining_bytes.checked_sub(bytes.len()).ok_or_else(too_large)?;
             import::decode_text(&bytes).map(|text| Cow::Owned(text.into_owned()))

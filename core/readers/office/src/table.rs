@@ -31,7 +31,6 @@ const NAME_HEADINGS: [&str; 8] =
 
 /// The content that a caller looks for.
 #[derive(Clone, Copy)]
-#[non_exhaustive]
 pub enum TableContent<'a> {
     /// Tasks, with the headings that the user has named.
     Tasks(&'a ColumnMap),
@@ -42,7 +41,6 @@ pub enum TableContent<'a> {
 }
 
 /// The chosen sheet of a workbook.
-#[non_exhaustive]
 pub struct WorkbookTable {
     /// The rows, with row n on line n: CSV, or tab-separated cells for [`TableContent::Students`].
     pub text: String,

@@ -5,7 +5,7 @@ use anyhow::{Context as _, Result, anyhow, ensure};
 use calamine::{Data, ExcelDateTime, Reader as _, SheetVisible, Xlsx};
 use std::io::Cursor;
 use switchyard_import::table::SHEET_MARKER;
-use switchyard_text::{Phrase, localise, phrase};
+use switchyard_text::{Phrase, message, phrase};
 
 pub(crate) const DAMAGED: Phrase = phrase!("the workbook is damaged", "工作簿已损坏");
 
@@ -39,7 +39,7 @@ pub(crate) fn read_sheets(bytes: &[u8]) -> Result<Vec<Sheet>> {
     // The xlsx reader has no size limit, so unpack the workbook within a budget first.
     for part in archive::read_entries("", bytes, &mut UnpackBudget::default())? {
         part.bytes
-            .map_err(|error| anyhow!(localise!("{DAMAGED}: {error}", "{DAMAGED}：{error}")))?;
+            .map_err(|error| anyhow!(message!("{DAMAGED}: {error}", "{DAMAGED}：{error}")))?;
     }
 
     let mut workbook = Xlsx::new(Cursor::new(bytes)).context(DAMAGED)?;
@@ -87,11 +87,12 @@ pub(crate) fn read_sheets(bytes: &[u8]) -> Result<Vec<Sheet>> {
 
 /// Returns the error for a workbook whose text exceeds `TEXT_MAX`.
 pub(crate) fn too_much_text() -> String {
-    localise!(
+    message!(
         "the workbook has more than {} MB of text",
         "工作簿中的文本超过 {} MB",
         TEXT_MAX / 1_000_000
     )
+    .into()
 }
 
 fn format_cell(cell: &Data) -> String {

@@ -48,7 +48,6 @@ mod affinity;
 mod topology;
 mod spread;
 mod interpod;
-#[doc(hidden)]
 pub mod image;
 mod profile;
 mod attempt;
@@ -79,11 +78,10 @@ pub use profile::{Filter, Plugin, Profile, Sampling, Search, Tie};
 pub use scheduler::{Decision, Scheduler};
 pub use spread::{NodePolicy, SpreadConstraint, WhenUnsatisfiable};
 pub use taint::{Effect, Taint, Toleration, TolerationOperator};
-#[doc(hidden)]
 pub use topology::HOSTNAME_LABEL;
 
 use std::fmt;
-use switchyard_text::{Message, localise};
+use switchyard_text::{Message, message};
 
 /// The highest normalised score that one plugin can give a node.
 pub const SCORE_MAX: i64 = 100;
@@ -94,12 +92,12 @@ pub struct ValidationError {
     /// Path of the invalid field, such as `containers[0].requests.cpu`.
     pub path: String,
     /// Description of the problem and of the expected value.
-    pub message: String,
+    pub message: Message,
 }
 
 impl ValidationError {
     fn new(path: impl Into<String>, message: impl Into<Message>) -> Self {
-        Self { path: path.into(), message: message.into().to_string() }
+        Self { path: path.into(), message: message.into() }
     }
 
     /// Returns this error with `parent` prepended to its path.
@@ -110,7 +108,7 @@ impl ValidationError {
 
 impl fmt::Display for ValidationError {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
-        f.write_str(&localise!("{}: {}", "{}：{}", self.path, self.message))
+        f.write_str(&message!("{}: {}", "{}：{}", self.path, self.message))
     }
 }
 

@@ -319,7 +319,7 @@ macro_rules! protocols {
         }
 
         impl ProtocolParams for AnyParams {
-            fn check(&self) -> Result<(), (&'static str, String)> {
+            fn check(&self) -> Result<(), (&'static str, switchyard_text::Message)> {
                 match self {
                     $(Self::$Name(params) => any::linked!($Name, params.check())),+
                 }

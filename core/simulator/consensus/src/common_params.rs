@@ -5,7 +5,7 @@ use super::protocol_table::{count_param, duration_param, nodes_param};
 use super::{AnyParams, ControlPlaneConfig, Outbox, Protocol, Reads};
 use switchyard_base::clock::Duration;
 use switchyard_base::policy::{KeyedValues, Param, ParamKind};
-use switchyard_text::localise;
+use switchyard_text::message;
 
 pub(super) const NODES_PARAM: Param =
     nodes_param("Number of control nodes; a majority of them must be up.", 3);
@@ -86,12 +86,12 @@ impl CommonParams {
         }
     }
 
-    pub(super) fn check(&self) -> Result<(), (&'static str, String)> {
+    pub(super) fn check(&self) -> Result<(), (&'static str, switchyard_text::Message)> {
         let [min, max] = self.timeout;
         if max < min {
             return Err((
                 "election_timeout_max",
-                localise!(
+                message!(
                     "{max} is below election_timeout_min, {min}",
                     "{max} 小于 election_timeout_min 的值 {min}"
                 ),
@@ -100,7 +100,7 @@ impl CommonParams {
         if self.heartbeat >= min {
             return Err((
                 "heartbeat",
-                localise!(
+                message!(
                     "expected less than election_timeout_min, {min}, or else followers time out between heartbeats",
                     "应小于 election_timeout_min 的值 {min}，否则每个领导者都会退位"
                 ),

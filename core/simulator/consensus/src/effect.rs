@@ -85,7 +85,6 @@ impl<P: Protocol> fmt::Debug for Effect<P> {
 
 /// The kinds of effects in an [`Outbox`], so that a host can skip a pass over them.
 #[derive(Clone, Copy, Debug, Default)]
-#[doc(hidden)]
 pub struct EffectKinds {
     /// Whether there is a note or a change of a timer, which never wait for a write.
     pub has_immediate: bool,

@@ -8,24 +8,29 @@ use switchyard_base::ids::ReplicaId;
 /// A replica's own ID and the members of its cluster.
 #[derive(Clone, Copy, Debug, Hash)]
 pub struct ReplicaGroup {
+    /// The ID of this replica.
     pub id: ReplicaId,
     /// All members. Invariant: contains `id`.
     pub all: ReplicaSet,
 }
 
 impl ReplicaGroup {
+    /// Returns the group in which a replica starts.
     pub fn from_boot<P: Protocol>(config: &StartupConfig<P>) -> Self {
         Self { id: config.id, all: config.membership.voters.with(config.id) }
     }
 
+    /// Returns all members except this replica.
     pub fn others(self) -> ReplicaSet {
         self.all.without(self.id)
     }
 
+    /// Returns the set that has only this replica.
     pub fn only_self(self) -> ReplicaSet {
         ReplicaSet::EMPTY.with(self.id)
     }
 
+    /// Returns whether `replicas` are a majority of the group.
     #[inline]
     pub fn is_majority(self, replicas: ReplicaSet) -> bool {
         replicas.len() >= quorum::majority(self.all.len())

@@ -18,7 +18,6 @@ pub trait IntoAny: Protocol {
     fn any_note(note: Self::Note) -> <Self::Any as Protocol>::Note;
 
     /// Returns this protocol's storage inside `any`, if it can be written to without a conversion.
-    #[doc(hidden)]
     fn storage_in(_any: &mut <Self::Any as Protocol>::Storage) -> Option<&mut Self::Storage> {
         None
     }

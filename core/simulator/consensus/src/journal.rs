@@ -101,7 +101,6 @@ impl<C: Value, S: Value> Journal<C, S> {
 
 /// A journal in memory, and how much of it is committed and applied.
 #[derive(Clone, Debug, Hash)]
-#[doc(hidden)]
 pub struct LogExecutor<C, S> {
     journal: Journal<C, S>,
     /// The commit index. Invariant: it only grows, and is an index in the log or the log's base

@@ -163,7 +163,6 @@ mod profile;
 mod log;
 mod ballot;
 mod common_params;
-#[doc(hidden)]
 pub mod group;
 mod journal;
 mod request_handling;
@@ -175,7 +174,6 @@ pub use ballot::Ballot;
 pub use common_params::CommonParams;
 pub use effect::{Effect, EffectKinds, Outbox};
 pub use entry::{Batch, Entries, Entry, Payload, Stamp};
-#[doc(hidden)]
 pub use host::{Host, Hosted, IntoAny, Member};
 pub use invariant::{Invariant, Violation};
 pub use journal::{Checkpoint, Edit, Journal, Suffix};

@@ -18,11 +18,9 @@
 mod params;
 mod profile;
 mod message;
-#[doc(hidden)]
 pub mod decree;
 mod backoff;
 mod lock;
-#[doc(hidden)]
 pub mod inspect;
 
 pub use decree::Acceptor;

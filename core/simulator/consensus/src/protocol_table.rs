@@ -233,7 +233,7 @@ impl ControlPlaneConfig {
     /// # Errors
     /// Returns an error if a value is invalid, with the parameter's key and a message that states
     /// what was expected.
-    pub fn check(&self) -> Result<(), (&'static str, String)> {
+    pub fn check(&self) -> Result<(), (&'static str, switchyard_text::Message)> {
         self.params().map_or(Ok(()), |params| params.check())
     }
 }

@@ -67,7 +67,7 @@ pub trait ProtocolParams: Copy + Debug + PartialEq + 'static {
     /// # Errors
     /// Returns an error if a value is invalid, with the parameter's key and a message that states
     /// what was expected.
-    fn check(&self) -> Result<(), (&'static str, String)>;
+    fn check(&self) -> Result<(), (&'static str, switchyard_text::Message)>;
 
     /// Returns the minimum and maximum time that a replica waits for a silent leader.
     fn patience(&self) -> [Duration; 2];

@@ -45,7 +45,6 @@ mod transfer;
 mod reason;
 mod view;
 mod preset;
-#[doc(hidden)]
 pub mod given_logs;
 mod policy_entry;
 mod profile;

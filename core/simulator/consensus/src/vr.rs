@@ -61,10 +61,12 @@ pub type Write<C, S> = (Numbers, Option<Edit<C, S>>);
 
 /// A replica's mode of operation, which the paper calls `status`.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
-#[doc(hidden)]
 pub enum Mode {
+    /// The replica processes requests.
     Normal,
+    /// The replica takes part in a view change.
     ViewChange,
+    /// The replica has restarted, and asks the others for their state.
     Recovering,
 }
 

@@ -42,11 +42,14 @@ use switchyard_base::ids::ReplicaId;
 
 /// The phases, in their order.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
-#[doc(hidden)]
 pub enum Phase {
+    /// The replica looks for a prospective leader.
     Election,
+    /// The prospective leader establishes a new epoch.
     Discovery,
+    /// The followers take the leader's history.
     Synchronization,
+    /// The leader proposes and commits transactions.
     Broadcast,
 }
 

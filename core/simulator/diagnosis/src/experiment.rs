@@ -71,9 +71,9 @@ pub struct Experiments<'a> {
 }
 
 impl<'a> Experiments<'a> {
-    /// Runs `config` as it is. Returns `None` if it cannot be run.
+    /// Runs `scenario` as it is. Returns `None` if it cannot be run.
     pub fn new(scenario: &'a Scenario, budget: Budget) -> Option<Self> {
-        let goals = Goal::all(&scenario);
+        let goals = Goal::all(scenario);
         let mut original = Trial::run(World::new(scenario).ok()?, scenario, &goals, u64::MAX)?;
         let suspects = Suspect::all(scenario, &original.history);
         original.kept = vec![true; suspects.len()];
@@ -135,7 +135,7 @@ impl<'a> Experiments<'a> {
         self.trials.len() - 1 + variants.count()
     }
 
-    /// Runs `config` at the expense of the budget.
+    /// Runs `scenario` at the expense of the budget.
     fn run(&mut self, scenario: &Scenario) -> Option<Trial> {
         if self.remaining.runs == 0 || self.remaining.steps < self.original.steps {
             return None;
@@ -159,7 +159,7 @@ impl Trial {
             return None;
         }
 
-        let checked = check_expectations(&scenario, &world.view(), &world);
+        let checked = check_expectations(scenario, &world.view(), &world);
         let mut results = Vec::new();
         for goal in goals {
             let result = checked.iter().find(|result| result.name == goal.metric)?;

@@ -50,7 +50,7 @@ pub struct Variant {
 }
 
 impl Setting {
-    /// Returns the settings worth testing in the run of `config`, which `history` has recorded.
+    /// Returns the settings worth testing in the run of `scenario`, which `history` has recorded.
     pub fn all(scenario: &Scenario, history: &SystemHistory) -> Vec<Self> {
         let mut settings = healing::settings(scenario, history);
         settings.extend(requests::settings(scenario, history));
@@ -93,7 +93,7 @@ impl Setting {
 }
 
 impl Variant {
-    /// Returns `config` with this value.
+    /// Returns `scenario` with this value.
     pub fn apply(&self, scenario: &Scenario) -> Scenario {
         let mut scenario = scenario.clone();
         (self.edit)(&mut scenario);

@@ -10,7 +10,6 @@ const SENTENCES_MAX: usize = 3;
 
 /// One cause with all the goals that it makes a run miss.
 #[derive(Clone, Debug)]
-#[non_exhaustive]
 pub struct SharedCause {
     /// The goals. There is at least one.
     pub goals: Vec<Goal>,

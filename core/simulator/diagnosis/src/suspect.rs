@@ -56,9 +56,9 @@ enum Removal {
 }
 
 impl Suspect {
-    /// Returns the changes in the run of `config`, which `history` has recorded.
+    /// Returns the changes in the run of `scenario`, which `history` has recorded.
     pub fn all(scenario: &Scenario, history: &SystemHistory) -> Vec<Self> {
-        let mut suspects = steps::suspects(&scenario, history);
+        let mut suspects = steps::suspects(scenario, history);
         suspects.extend(load::suspects(scenario));
         for (index, alarm) in scenario.alarms.iter().enumerate() {
             if !alarm.then.is_empty() {
@@ -105,7 +105,7 @@ impl Suspect {
     }
 }
 
-/// Returns `config` with only those of `suspects` whose entry in `kept` is true.
+/// Returns `scenario` with only those of `suspects` whose entry in `kept` is true.
 pub fn scenario_with(scenario: &Scenario, suspects: &[Suspect], kept: &[bool]) -> Scenario {
     let mut scenario = scenario.clone();
     let mut is_step_kept = vec![true; scenario.script.len()];
@@ -119,7 +119,7 @@ pub fn scenario_with(scenario: &Scenario, suspects: &[Suspect], kept: &[bool]) -
 }
 
 impl Removal {
-    /// Edits `config`. Steps are only marked in `is_step_kept`, so that their indices stay valid.
+    /// Edits `scenario`. Steps are only marked in `is_step_kept`, so that their indices stay valid.
     fn apply(&self, scenario: &mut Scenario, is_step_kept: &mut [bool]) {
         match self {
             Self::Steps(steps) => {

@@ -20,7 +20,6 @@ const IMPROVEMENTS_MAX: usize = 2;
 
 /// The causes of one missed goal, as far as experiments have shown them.
 #[derive(Clone, Debug)]
-#[non_exhaustive]
 pub struct Verdict {
     /// The goal that the run misses.
     pub goal: Goal,
@@ -60,7 +59,7 @@ struct Isolated {
     trial: Rc<Trial>,
 }
 
-/// Runs `config`, and runs it again without its faults and other changes, and with other values of
+/// Runs `scenario`, and runs it again without its faults and other changes, and with other values of
 /// its settings. Returns a verdict for each missed goal.
 pub fn confirm_causes(scenario: &Scenario, budget: Budget) -> Vec<Verdict> {
     let Some(mut experiments) = Experiments::new(scenario, budget) else { return Vec::new() };

@@ -205,9 +205,7 @@ pub trait Membership: DynClone + Send {
 }
 
 /// One member's view of another, with its history.
-#[doc(hidden)]
 #[derive(Clone, Debug, Default, PartialEq)]
-#[non_exhaustive]
 pub struct MemberView {
     changes: Vec<(Time, Status)>,
     timeout_fraction: f64,

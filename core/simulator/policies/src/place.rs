@@ -66,7 +66,6 @@ pub struct TaskGraphInfo<'a> {
 }
 
 /// The tasks that a rule for task graphs must plan, and the resources that it may use.
-#[doc(hidden)]
 #[derive(Clone, Debug, Default)]
 pub struct PlanScope {
     /// The tasks, in the order that breaks ties.
@@ -76,12 +75,15 @@ pub struct PlanScope {
 }
 
 /// A task in a [`PlanScope`].
-#[doc(hidden)]
 #[derive(Clone, Copy, Debug)]
 pub struct PlannedTask {
+    /// The task's ID.
     pub task: TaskId,
+    /// The task's vertex in the dependency graph.
     pub vertex: Option<u32>,
+    /// The task's work.
     pub work: Duration,
+    /// The resources that the task needs.
     pub demand: Resources,
     /// Whether the task's node waits for it even while it is not among the waiting tasks.
     pub is_awaited: bool,

@@ -22,7 +22,6 @@ pub(crate) mod mlfq;
 pub(crate) mod task_heap;
 mod task_deque;
 mod task_index;
-#[doc(hidden)]
 pub mod task_vec;
 mod top_k;
 // A priority queue for keys that change with time.
@@ -139,7 +138,6 @@ pub enum EnqueueReason {
 }
 
 /// The part of a queue's past on which its order depends.
-#[doc(hidden)]
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum QueueMemory {
     /// The order follows from the tasks alone.

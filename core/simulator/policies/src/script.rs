@@ -44,7 +44,7 @@ pub use unused::unused_definitions;
 use std::fmt;
 use switchyard_base::clock::Time;
 use switchyard_base::policy::{Entry, ScoreUnit};
-use switchyard_text::localise;
+use switchyard_text::message;
 
 /// Factor that converts a script's numbers to the integer scores of a trace, which are in
 /// millionths.
@@ -109,7 +109,7 @@ pub struct ScriptFailure {
 
 impl fmt::Display for ScriptFailure {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
-        f.write_str(&localise!(
+        f.write_str(&message!(
             "the {} script stopped the run at {}: {}",
             "{} 脚本出错，运行停在 {}：{}",
             self.role.key(),

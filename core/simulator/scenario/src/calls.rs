@@ -233,7 +233,6 @@ impl Scenario {
 
 /// A [`Call`] whose names are replaced by indices.
 #[derive(Clone, Copy, Debug, PartialEq)]
-#[non_exhaustive]
 pub struct ResolvedCall {
     /// The index of the called source.
     pub callee: usize,

@@ -29,7 +29,7 @@ use switchyard_base::hint::{self, spelling_hint};
 use switchyard_base::program;
 use switchyard_consensus::ControlPlaneConfig;
 use switchyard_policies::place::PlacePolicy;
-use switchyard_text::{Message, Phrase, localise, message, phrase};
+use switchyard_text::{Message, Phrase, message, phrase};
 use switchyard_trace::predicate::{ExpectationTarget, canonical_metric_key};
 
 /// Maximum number of workers, including those that the script (the scenario's list of timed inputs)
@@ -70,17 +70,16 @@ pub struct Problem {
     /// scenario.
     pub path: String,
     /// Description of the problem and of what was expected.
-    pub message: String,
+    pub message: Message,
 }
 
 impl Problem {
     pub(crate) fn new(path: impl Into<String>, message: impl Into<Message>) -> Self {
         // Truncate the message, because it may quote arbitrarily long names from an untrusted
         // scenario.
-        Self {
-            path: path.into(),
-            message: hint::truncate_chars(&message.into().to_string(), MESSAGE_MAX),
-        }
+        let message = message.into();
+        let message = Message::from_fn(|| hint::truncate_chars(&message, MESSAGE_MAX));
+        Self { path: path.into(), message }
     }
 
     /// Returns this problem with `outer` prepended to its path.
@@ -101,7 +100,7 @@ impl fmt::Display for Problem {
         if self.path.is_empty() {
             f.write_str(&self.message)
         } else {
-            f.write_str(&localise!("{}: {}", "{}：{}", self.path, self.message))
+            f.write_str(&message!("{}: {}", "{}：{}", self.path, self.message))
         }
     }
 }
@@ -268,7 +267,7 @@ impl Scenario {
 
     fn check_graph(&self) -> CheckResult {
         self.dependency_graph().map(drop).map_err(|(source, task, message)| {
-            Problem::new("after", Message::verbatim(message))
+            Problem::new("after", message)
                 .within(task)
                 .within("tasks")
                 .within(source)
@@ -433,9 +432,7 @@ impl Scenario {
             self.control.as_ref().map_or(ControlPlaneConfig::None, |control| *control.build());
         if let Err((param, message)) = plan.check() {
             let key = self.control.as_ref().map_or("", |control| control.key());
-            return Err(Problem::new(param, Message::verbatim(message))
-                .within(key)
-                .within("control"));
+            return Err(Problem::new(param, message).within(key).within("control"));
         }
 
         let count = plan.nodes();
@@ -514,9 +511,9 @@ impl Scenario {
                     .and_then(|subject| subject.check_names(&self.condition_names()))
                 {
                     Err(error) if name.trim().contains(' ') => {
-                        return fail(Message::verbatim(error.to_string()));
+                        return fail(Message::from_error(error));
                     }
-                    Err(_) => return fail(Message::verbatim(message)),
+                    Err(_) => return fail(message),
                     Ok(()) => {}
                 }
             }

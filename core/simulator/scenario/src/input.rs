@@ -315,7 +315,7 @@ impl Input {
     ///
     /// # Errors
     /// Returns an error that names the missing feature if the protocol does not support the input.
-    pub fn check_supported(&self, abilities: Capabilities) -> Result<(), &'static str> {
+    pub fn check_supported(&self, abilities: Capabilities) -> Result<(), Phrase> {
         match self {
             Self::SetReplicas { .. }
             | Self::AddLearner(_)
@@ -326,17 +326,13 @@ impl Input {
                 Err(phrase!(
                     "unsupported: the members of this protocol are fixed",
                     "不支持：这个协议的成员是固定的"
-                )
-                .localised())
+                ))
             }
-            Self::CorruptDisk { .. } if !abilities.corruption => {
-                Err(CORRUPTION_UNSUPPORTED.localised())
-            }
+            Self::CorruptDisk { .. } if !abilities.corruption => Err(CORRUPTION_UNSUPPORTED),
             Self::Transfer(_) if !abilities.transfer => Err(phrase!(
                 "unsupported: this protocol has no transfer of leadership",
                 "不支持：这个协议不能移交领导权"
-            )
-            .localised()),
+            )),
             _ => Ok(()),
         }
     }

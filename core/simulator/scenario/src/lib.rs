@@ -91,6 +91,7 @@ pub use service::{
 pub use shared::Shared;
 pub use source::{DeclaredAttributes, Io, IoBurst, Source, Submit, TaskSpec};
 pub use switchyard_base::dist::{Arrivals, Distribution, Keys, RateRow, RateTable, ServiceTime};
+pub use switchyard_text::{Language, Message};
 pub use switchyard_trace::trace::ChecksumPolicy;
 pub use tiers::{CacheSpec, OnCrash, TierKeys, TierSetup, Tiers};
 pub use write::{to_inline_yaml, to_yaml};
@@ -430,7 +431,7 @@ impl Scenario {
     /// # Errors
     /// Returns an error if a task's `after` list is invalid. The error holds the source's index,
     /// the task's index within that source, and a message.
-    pub fn dependency_graph(&self) -> Result<Option<Graph>, (usize, usize, String)> {
+    pub fn dependency_graph(&self) -> Result<Option<Graph>, (usize, usize, Message)> {
         let tasks = || self.workload.iter().flat_map(|source| &source.tasks);
         if tasks().all(|task| task.after.is_empty()) {
             return Ok(None);

@@ -10,7 +10,7 @@ use crate::check::LISTED_NAMES_MAX;
 use similar::similar_metrics;
 use switchyard_base::failure::Failure;
 use switchyard_base::hint::{nearest_word, spelling_hint};
-use switchyard_text::{Phrase, localise, phrase};
+use switchyard_text::{Message, Phrase, message, phrase};
 use switchyard_trace::predicate::metric_display_name;
 
 /// Names of the metrics of the whole run.
@@ -227,7 +227,7 @@ impl Scenario {
     ///
     /// # Errors
     /// Returns an error that says which part of `name` is unknown.
-    pub fn check_metric_name(&self, name: &str) -> Result<(), String> {
+    pub fn check_metric_name(&self, name: &str) -> Result<(), Message> {
         let parts: Vec<_> = name.split('.').collect();
         let (_, path) = name.split_once('.').unwrap_or_default();
         match parts[..] {
@@ -323,7 +323,7 @@ impl Scenario {
 
     /// Checks `word` like [`check_in_group`]. Unless it is a typing error, the error suggests
     /// similar metrics from all groups.
-    fn check_metric(&self, group: &str, word: &str, candidates: &[&str]) -> Result<(), String> {
+    fn check_metric(&self, group: &str, word: &str, candidates: &[&str]) -> Result<(), Message> {
         let Err(message) = check_in_group(group, word, candidates) else { return Ok(()) };
         let names = display_names(group, candidates);
         let spellings: Vec<_> =
@@ -335,7 +335,7 @@ impl Scenario {
     }
 
     /// Returns an error that names the metrics whose words resemble those of the unknown `name`.
-    fn suggest_metrics(&self, name: &str) -> Option<String> {
+    fn suggest_metrics(&self, name: &str) -> Option<Message> {
         // A name with a space is a condition, whose own parser reports the error.
         if name.contains(' ') || name.len() > SUGGESTED_LENGTH_MAX {
             return None;
@@ -344,7 +344,7 @@ impl Scenario {
         if similar.is_empty() {
             return None;
         }
-        Some(localise!(
+        Some(message!(
             "there is no metric {name:?}: try {}, or see `switchyard list metric`",
             "没有指标“{name}”：可以试试 {}，或查看 `switchyard list metric`",
             similar.join(", ")
@@ -409,8 +409,8 @@ fn check_item(
     kind: Phrase,
     path: &str,
     names: Vec<&str>,
-    check_suffix: fn(&str) -> Result<(), String>,
-) -> Result<(), String> {
+    check_suffix: fn(&str) -> Result<(), Message>,
+) -> Result<(), Message> {
     let mut error = None;
     let mut longest = 0;
     for name in &names {
@@ -434,9 +434,9 @@ fn check_item(
     Err(describe_unknown(kind, &path[..end.unwrap_or(path.len())], names.clone(), &names))
 }
 
-fn check_summary(rest: &[&str]) -> Result<(), String> {
+fn check_summary(rest: &[&str]) -> Result<(), Message> {
     match rest {
-        [] | [""] => Err(localise!(
+        [] | [""] => Err(message!(
             "expected a metric after the dot, such as turnaround.mean",
             "点号后应为指标，如 turnaround.mean"
         )),
@@ -450,7 +450,7 @@ fn check_summary(rest: &[&str]) -> Result<(), String> {
             [DISTRIBUTIONS, TASK_METRICS].concat(),
         )
         .and_then(|()| {
-            Err(localise!(
+            Err(message!(
                 "{metric} has several statistics: write {metric}.mean, or another of {}",
                 "{metric} 有多项指标：请写 {metric}.mean，或其他各项：{}",
                 STATISTICS.join(", ")
@@ -460,7 +460,7 @@ fn check_summary(rest: &[&str]) -> Result<(), String> {
 }
 
 /// Checks the `path` that follows `layers.NAME.`.
-fn check_layer_metric(path: &str) -> Result<(), String> {
+fn check_layer_metric(path: &str) -> Result<(), Message> {
     let reasons = Failure::ALL.map(|(_, key)| key);
     let groups = [&LAYER_METRIC_GROUPS[..], &[("failures", &reasons[..])]].concat();
     let full_name = |group: &str, metric: &str| format!("{group}.{metric}");
@@ -477,7 +477,7 @@ fn check_layer_metric(path: &str) -> Result<(), String> {
     check_one_of(METRIC_NOUN, path, names.iter().map(String::as_str).collect())
 }
 
-fn check_one_of(kind: Phrase, word: &str, candidates: Vec<&str>) -> Result<(), String> {
+fn check_one_of(kind: Phrase, word: &str, candidates: Vec<&str>) -> Result<(), Message> {
     if candidates.contains(&word) {
         return Ok(());
     }
@@ -486,7 +486,7 @@ fn check_one_of(kind: Phrase, word: &str, candidates: Vec<&str>) -> Result<(), S
 
 /// Checks that `word` is one of the metrics with the prefix `group`. The error lists them by
 /// `metric_display_name`.
-fn check_in_group(group: &str, word: &str, candidates: &[&str]) -> Result<(), String> {
+fn check_in_group(group: &str, word: &str, candidates: &[&str]) -> Result<(), Message> {
     if candidates.contains(&word) {
         return Ok(());
     }
@@ -506,18 +506,18 @@ fn describe_unknown(
     word: &str,
     mut listed: Vec<&str>,
     candidates: &[&str],
-) -> String {
+) -> Message {
     listed.dedup();
     let omitted = match listed.len().saturating_sub(LISTED_NAMES_MAX) {
-        0 => String::new(),
-        _ if kind == METRIC_NOUN => localise!(
+        0 => Phrase::EMPTY.into(),
+        _ if kind == METRIC_NOUN => message!(
             ", and more that `switchyard list metric` shows",
             " 等，完整列表见 `switchyard list metric`"
         ),
-        count => localise!(", and {count} more", " 等，另有 {count} 个"),
+        count => message!(", and {count} more", " 等，另有 {count} 个"),
     };
     listed.truncate(LISTED_NAMES_MAX);
-    localise!(
+    message!(
         "there is no {kind} {word:?}: expected one of {}{omitted}{}",
         "没有{kind}“{word}”：可用的有 {}{omitted}{}",
         listed.join(", "),

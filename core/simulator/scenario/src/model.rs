@@ -62,7 +62,7 @@ impl<'a> Model<'a> {
 
     /// Returns the first source of `class`, which receives the calls to that class.
     pub fn source_of_class(&self, class: &str) -> Option<SourceModel<'_>> {
-        self.sources().find(|source| &source.class == class)
+        self.sources().find(|source| source.class == class)
     }
 
     /// Returns whether the workload has a source.

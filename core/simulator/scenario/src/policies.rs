@@ -22,7 +22,7 @@ use switchyard_policies::queue::QueuePolicy;
 use switchyard_policies::retry::RetryPolicy;
 use switchyard_policies::script::autoscaler::AutoscalerFamily;
 use switchyard_policies::standby::StandbyPolicy;
-use switchyard_text::localise;
+use switchyard_text::message;
 
 /// Defines [`Policies`] and its serialised form, `Written`, from one list of their shared fields.
 /// In the list, `unless "f"` omits a field from the output if `f` returns true for it, and the bare
@@ -266,7 +266,7 @@ impl<'de> Visitor<'de> for DetectSpecVisitor {
     type Value = DetectSpec;
 
     fn expecting(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
-        f.write_str(&localise!(
+        f.write_str(&message!(
             "a {} policy: its key, or a map from its key to its parameters",
             "{} 策略：策略名，或者由策略名到参数的映射",
             Detection::NAME

@@ -16,7 +16,7 @@ use std::fmt;
 use switchyard_base::custom_keys::RoundTrip;
 use switchyard_base::hint::truncate_for_message;
 use switchyard_base::yaml::{self, Node, NodeDeserializer, Pair, ReadError, SourcePosition, Value};
-use switchyard_text::{localise, message, phrase};
+use switchyard_text::{Message, message, phrase};
 
 pub use switchyard_base::limit::TEXT_LIMIT;
 
@@ -31,12 +31,12 @@ pub struct ScenarioError {
     /// text.
     pub path: String,
     /// Description of the problem and of what was expected.
-    pub message: String,
+    pub message: Message,
 }
 
 impl ScenarioError {
     /// Creates an error that concerns the whole text.
-    pub fn without_position(message: impl Into<String>) -> Self {
+    pub fn without_position(message: impl Into<Message>) -> Self {
         Self { line: 0, column: 0, path: String::new(), message: message.into() }
     }
 }
@@ -45,14 +45,14 @@ impl fmt::Display for ScenarioError {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         match (self.line, self.path.is_empty()) {
             (0, true) => f.write_str(&self.message),
-            (0, false) => f.write_str(&localise!("{}: {}", "{}：{}", self.path, self.message)),
-            (line, true) => f.write_str(&localise!(
+            (0, false) => f.write_str(&message!("{}: {}", "{}：{}", self.path, self.message)),
+            (line, true) => f.write_str(&message!(
                 "line {line}, column {}: {}",
                 "第 {line} 行第 {} 列：{}",
                 self.column,
                 self.message
             )),
-            (line, false) => f.write_str(&localise!(
+            (line, false) => f.write_str(&message!(
                 "line {line}, column {}, {}: {}",
                 "第 {line} 行第 {} 列，{}：{}",
                 self.column,
@@ -68,7 +68,7 @@ impl std::error::Error for ScenarioError {}
 impl From<ReadError> for ScenarioError {
     fn from(error: ReadError) -> Self {
         let SourcePosition { line, column } = error.position();
-        Self { line, column, path: error.path(), message: error.to_string() }
+        Self { line, column, path: error.path(), message: Message::from_error(&error) }
     }
 }
 
@@ -358,19 +358,19 @@ fn set_at_path<'a>(
     path: &str,
     value: &'a str,
 ) -> Result<AppliedPath, ScenarioError> {
-    let to_error = |message: String| ScenarioError {
+    let to_error = |message: Message| ScenarioError {
         path: truncate_for_message(path),
         ..ScenarioError::without_position(message)
     };
     let mut value = yaml::parse(value).map_err(|error| {
-        to_error(localise!("{:?}: {error}", "“{}”：{error}", truncate_for_message(value)))
+        to_error(message!("{:?}: {error}", "“{}”：{error}", truncate_for_message(value)))
     })?;
     clear_positions(&mut value);
 
     let dotted = normalise_path(path);
     let mut rest = dotted.as_str();
     if rest.split('.').any(str::is_empty) {
-        return Err(to_error(localise!(
+        return Err(to_error(message!(
             "an override needs a path, such as policies.queue=sjf",
             "替换值时要写明路径，如 policies.queue=sjf"
         )));

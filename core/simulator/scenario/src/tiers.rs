@@ -74,7 +74,6 @@ pub enum OnCrash {
 /// The settings that the sources of one tier share. A policy is `None` if the tier follows the
 /// scenario's `policies`.
 #[derive(Clone, Debug, Default)]
-#[non_exhaustive]
 pub struct TierSetup {
     /// The indices of the sources, in ascending order. Invariant: there is at least one.
     pub sources: Vec<u16>,
@@ -131,7 +130,7 @@ macro_rules! tier_keys {
 
         impl Source {
             /// Returns whether any key describes the class as a tier of a service.
-            pub(crate) fn has_tier_keys(&self) -> bool {
+            pub fn has_tier_keys(&self) -> bool {
                 $(self.$shared.is_some() ||)+ $(self.$key.is_some() ||)+ $(self.$flag)||+
             }
 
@@ -153,7 +152,6 @@ tier_keys! {
 
 /// The tiers of a scenario.
 #[derive(Clone, Debug, Default)]
-#[non_exhaustive]
 pub struct Tiers {
     /// The tiers, in the order of their first sources.
     pub tiers: Vec<TierSetup>,

@@ -248,7 +248,6 @@ const SMALL_SCENARIOS: &[(&str, &str)] = sources![
 ];
 
 /// Returns the part of [`SCENARIOS`] that this program has.
-#[doc(hidden)]
 pub fn scenarios() -> &'static [(&'static str, &'static str)] {
     if program::is_small() { SMALL_SCENARIOS } else { SCENARIOS }
 }
@@ -298,7 +297,6 @@ pub fn key_of(scenario: &Scenario) -> Option<&'static str> {
 
 /// Returns the key of the built-in scenario that has the same title as `scenario` and runs
 /// identically. Unlike [`key_of`], this accepts a copy with another summary.
-#[doc(hidden)]
 pub fn origin_of(scenario: &Scenario) -> Option<&'static str> {
     let title = scenario.title.as_str();
     find(title, &|builtin| builtin.title == title && builtin.eq_ignoring_description(scenario))

@@ -79,7 +79,7 @@ use crate::session::typical_submit;
 use switchyard_base::clock::{Duration, Time};
 use switchyard_scenario::model::Model;
 use switchyard_scenario::{Input, Problem, Scenario, Step};
-use switchyard_text::localise;
+use switchyard_text::{Message, message};
 use switchyard_trace::predicate::{EventCategories, Predicate};
 use switchyard_trace::trace::{DecisionCandidate, Event, Fingerprint, Sink};
 use switchyard_world::world::World;
@@ -179,9 +179,9 @@ impl std::fmt::Display for RuleViolation {
     fn fmt(&self, f: &mut std::fmt::Formatter<'_>) -> std::fmt::Result {
         match self {
             Self::TooMany(max) => {
-                f.write_str(&localise!("more than {max} inputs", "操作超过 {max} 次"))
+                f.write_str(&message!("more than {max} inputs", "操作超过 {max} 次"))
             }
-            Self::MayNot(name) => f.write_str(&localise!(
+            Self::MayNot(name) => f.write_str(&message!(
                 "the exercise is to be solved without {name}",
                 "这个练习不允许使用 {name}"
             )),
@@ -223,7 +223,7 @@ fn adapt_to_run(mut exercise: Exercise, scenario: &Scenario) -> Option<Exercise>
 ///
 /// # Errors
 /// Returns an error if `text` is not a valid exercise.
-pub fn read(key: &'static str, text: &str) -> Result<Exercise, String> {
+pub fn read(key: &'static str, text: &str) -> Result<Exercise, Message> {
     ExerciseFile::parse(text)?.to_rules(key, builtin::SCENARIOS)
 }
 

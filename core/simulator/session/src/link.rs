@@ -15,6 +15,7 @@ use std::collections::BTreeMap;
 use std::fmt;
 use switchyard_base::clock::Time;
 use switchyard_scenario::{Policies, Problem, Scenario, Step};
+use switchyard_text::Message;
 
 mod payload;
 mod v2;
@@ -169,7 +170,7 @@ impl RunLink {
 
 /// An error in decoding a link, as a message for the user.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub struct LinkError(pub String);
+pub struct LinkError(pub Message);
 
 impl fmt::Display for LinkError {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {

@@ -48,7 +48,6 @@ pub use estimate::Estimate;
 pub use frontier::{frontier, frontier_without_shortfalls};
 pub use load::{offered_load, scale_to_load, source_load};
 pub use metric::{BetterDirection, RACE_METRICS, RaceMetric, Unit, mark_best};
-#[doc(hidden)]
 pub use minimum_search::{
     MinimumSearch, MinimumSearchOutcome, MinimumSearchPlan, MinimumSearchResults,
     MinimumSearchTrial, ValueTrials,
@@ -61,7 +60,6 @@ pub use setting::{LANE_COUNT_RANGE, Lane, RaceError, SEED_COUNT_RANGE, Setting, 
 pub use sweep::{DEFAULT_LOAD_COUNT, Sweep, loads_between, parse_loads};
 pub use table::{FirstDifference, PairedComparison, Row, Table};
 pub use work::{WorkCounts, shortfalls};
-#[doc(hidden)]
 pub use {
     compared_metric::ComparedMetric, goals::Goals, metric_row::MetricRow, percentiles::Percentiles,
 };

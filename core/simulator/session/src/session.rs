@@ -45,6 +45,7 @@ use switchyard_base::clock::Time;
 use switchyard_base::ids::{ClassId, ContainerId, NodeId, Seq, ServiceId, TaskId};
 use switchyard_scenario::model::{Model, SharedModel};
 use switchyard_scenario::{Input, Problem, RunConfig, Scenario, Step};
+use switchyard_text::Message;
 use switchyard_trace::trace::{DecisionCandidate, Event, EventKind, Fingerprint, Trace};
 use switchyard_world::view::{FunnelView, Span, TaskDetail, VertexProgress, VertexView, View};
 use switchyard_world::world::CutLog;
@@ -78,7 +79,7 @@ pub const EVENTS_MAX: usize = 200_000;
 /// ```
 pub struct Session {
     scenario: Rc<Scenario>,
-    /// Invariant: this is the model of `config`.
+    /// Invariant: this is the model of `scenario`.
     model: SharedModel,
     /// The ID of the current run. Each replacement of the scenario gets a new one.
     run_id: u32,
@@ -113,7 +114,7 @@ impl NextIds {
 
 /// The reason why an action was rejected, as a message for the user.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub struct ActionRejected(pub String);
+pub struct ActionRejected(pub Message);
 
 impl fmt::Display for ActionRejected {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {

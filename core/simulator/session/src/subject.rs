@@ -3,11 +3,10 @@
 
 use switchyard_consensus::ControlPolicy;
 use switchyard_scenario::model::{Model, SourceModel};
-use switchyard_scenario::{Binding, Input, Scenario};
+use switchyard_scenario::{Binding, Input};
 
 /// The topic of a scenario, which determines the picture that visualises it.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-#[non_exhaustive]
 pub enum PictureKind {
     /// The whole system: gateway, control plane and workers.
     Cluster,
@@ -42,7 +41,6 @@ const PACKING_QUEUES: [&str; 4] = ["easy", "conservative", "drf", "max_min"];
 
 impl PictureKind {
     /// Returns the picture kind for a run, from the first rule that applies.
-    #[doc(hidden)]
     pub fn from_model(model: &Model) -> Self {
         let scripted =
             |predicate: fn(&Input) -> bool| model.script.iter().any(|step| predicate(&step.input));

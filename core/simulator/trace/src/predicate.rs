@@ -46,7 +46,7 @@ pub use facts::{Facts, NodeGauge, NodeGroup, NodeState, TaskState};
 pub use names::{MetricValidator, ValidNames};
 
 use std::fmt;
-use switchyard_text::localise;
+use switchyard_text::{Message, message};
 
 /// The name that stands for the current leader, as in `log of leader`.
 pub const LEADER: &str = "leader";
@@ -59,12 +59,12 @@ pub struct ParseError {
     /// The number of offending characters, or 0 at the end of the text.
     pub length: usize,
     /// A description of the error and of what was expected.
-    pub message: String,
+    pub message: Message,
 }
 
 impl fmt::Display for ParseError {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
-        f.write_str(&localise!("character {}: {}", "第 {} 个字符：{}", self.at, self.message))
+        f.write_str(&message!("character {}: {}", "第 {} 个字符：{}", self.at, self.message))
     }
 }
 
@@ -135,7 +135,7 @@ impl Predicate {
 
     /// Creates a predicate that holds right after an event of `category`.
     pub fn on_event(category: EventCategory) -> Self {
-        Self { text: format!("on {}", category.name()), condition: Condition::On(category.into()) }
+        Self { text: format!("on {}", category.name()), condition: Condition::On(category) }
     }
 
     /// Returns the source text, without surrounding whitespace.

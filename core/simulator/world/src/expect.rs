@@ -43,8 +43,6 @@ impl ExpectationResult {
 }
 
 /// The parts of an [`ExpectationResult`] in words.
-#[doc(hidden)]
-#[non_exhaustive]
 pub struct ExpectationWording {
     /// The metric or the condition, such as `p99 waiting time (web)`.
     pub label: String,

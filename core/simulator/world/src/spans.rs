@@ -31,7 +31,7 @@ use std::str::FromStr;
 use switchyard_base::clock::{Duration, Time};
 use switchyard_base::failure::Failure;
 use switchyard_base::ids::{RequestId, TaskId};
-use switchyard_text::localise;
+use switchyard_text::message;
 
 /// The maximum number of spans in a tree.
 pub const SPANS_MAX: usize = 10_000;
@@ -89,22 +89,22 @@ pub enum SpanError {
 impl fmt::Display for SpanError {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         f.write_str(&match self {
-            Self::InvalidChoice => localise!(
+            Self::InvalidChoice => message!(
                 "expected median, p99, slowest, failed, or a request such as R1",
                 "应为 median、p99、slowest、failed，或 R1 这样的请求名"
             ),
-            Self::NoClients => localise!(
+            Self::NoClients => message!(
                 "no client waits for answers, so there are no requests: give a source a `timeout`",
                 "没有等待应答的客户端，因此没有请求：请给某个来源加上 `timeout`"
             ),
             Self::NotFound(RequestChoice::Id(id)) => {
-                localise!("the run has no request {id}", "这次运行中没有请求 {id}")
+                message!("the run has no request {id}", "这次运行中没有请求 {id}")
             }
-            Self::NotFound(RequestChoice::Failed) => localise!(
+            Self::NotFound(RequestChoice::Failed) => message!(
                 "no request failed, apart from any in the warm-up",
                 "除预热期外，没有请求失败"
             ),
-            Self::NotFound(_) => localise!(
+            Self::NotFound(_) => message!(
                 "no request was answered, apart from any in the warm-up: choose `failed`, or a \
                  request such as R1",
                 "除预热期外，没有请求得到应答：请选择 `failed`，或 R1 这样的请求"

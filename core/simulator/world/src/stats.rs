@@ -183,7 +183,6 @@ fn oldest_first(mut open: Vec<(u64, u32)>) -> Vec<(u64, u32)> {
 ///
 /// At a load of exactly 1, arrivals minus departures is a random walk whose standard deviation is
 /// √(2n).
-#[doc(hidden)]
 pub fn max_stable_queue(arrivals: f64) -> f64 {
     (2.0 * arrivals).sqrt()
 }

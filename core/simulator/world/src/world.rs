@@ -78,14 +78,10 @@ mod failover;
 mod view;
 
 pub use elastic::Sharding;
-#[doc(hidden)]
 pub use network::cut_log::CutLog;
-#[doc(hidden)]
 pub use parts::Parts;
 pub use requests::SpanReplay;
-#[doc(hidden)]
 pub use requests::{BegunCall, ClientGroupView};
-#[doc(hidden)]
 pub use supervision::UnitState;
 pub use view::log::ReplicaLog;
 
@@ -116,6 +112,7 @@ use switchyard_base::program::{IS_TRIMMED, unless_trimmed};
 use switchyard_base::rng::Rng;
 use switchyard_scenario::model::Model;
 use switchyard_scenario::{Input, Problem, RunConfig, Scenario, Step};
+use switchyard_text::Message;
 use switchyard_trace::trace::{AnySink, Sink, Violation};
 use timeline::Timeline;
 use timer::Timer;
@@ -200,7 +197,7 @@ impl Clone for World {
     }
 }
 
-fn problem_without_path(message: String) -> Problem {
+fn problem_without_path(message: Message) -> Problem {
     Problem { path: String::new(), message }
 }
 
@@ -224,7 +221,7 @@ impl World {
     }
 
     /// Creates a world that has only the given optional `parts`. The caller must have checked the
-    /// model's configuration.
+    /// model's scenario.
     ///
     /// # Errors
     /// Returns an error if the scenario, its script or its random faults need a missing part.
@@ -255,7 +252,7 @@ impl World {
 
     /// Builds the initial world. `task_seed` seeds the tasks, and the model's seed seeds everything
     /// else.
-    fn build(model: &Model<'_>, parts: Parts, task_seed: u64) -> Result<Self, String> {
+    fn build(model: &Model<'_>, parts: Parts, task_seed: u64) -> Result<Self, Message> {
         let setup = Setup::new(model)?;
         let dispatcher = Dispatcher::new(
             &setup.policies,
@@ -610,7 +607,7 @@ impl World {
     ///
     /// # Errors
     /// Returns an error message with the reason if the input would be refused.
-    pub fn validate_input(&self, input: &Input) -> Result<(), String> {
+    pub fn validate_input(&self, input: &Input) -> Result<(), Message> {
         self.check_input(input)
     }
 }

@@ -115,7 +115,7 @@ fn healer_decides_when_a_node_restarts() {
 }
 
 struct Case<F: Extensible> {
-    /// A configuration with a built-in policy of the family.
+    /// A scenario with a built-in policy of the family.
     base: Scenario,
     build: Build<F::Object>,
     /// Creates the input that switches a run to the policy.
@@ -154,7 +154,7 @@ fn check_family<F: Extensible>(case: &Case<F>) {
     check_exports(&mine);
 }
 
-/// Runs `config` to its end, rewinds it, and switches to a custom policy.
+/// Runs `scenario` to its end, rewinds it, and switches to a custom policy.
 fn check_switch<F: Extensible>(case: &Case<F>, scenario: &Scenario) {
     let mut session = Session::new(scenario.clone()).unwrap();
     session.seek(Time::NEVER);
@@ -180,13 +180,13 @@ fn check_race(scenarios: [(&str, &Scenario); 3]) {
     let mut race = Race::from_policies(base, &lanes, 2).unwrap();
     while !race.advance(1_000).unwrap() {}
     let table = race.table();
-    let text = export::race::text(&base, &table);
+    let text = export::race::text(base, &table);
     for (index, (name, scenario)) in scenarios.into_iter().enumerate() {
         assert_eq!(table.lanes[index].setting.name, name);
         assert_eq!(table.lanes[index].fingerprint, run(scenario).fingerprint.value(), "{name}");
         assert!(text.contains(name), "{text}");
     }
-    assert!(export::race::json(&base, &table).to_string().contains("custom/yours"));
+    assert!(export::race::json(base, &table).to_string().contains("custom/yours"));
 }
 
 #[track_caller]

@@ -24,7 +24,7 @@ fn queue(key: &'static str) -> QueuePolicy {
     custom(key, build, 2)
 }
 
-/// Returns a configuration that begins with the policy `mine`, and then switches to `next_key`.
+/// Returns a scenario that begins with the policy `mine`, and then switches to `next_key`.
 fn switching_to(next_key: &'static str) -> Scenario {
     let mut scenario = scenario(&[("context_switch", "1ms")]);
     scenario.policies.queue = queue("mine");

@@ -74,7 +74,7 @@ fn start_up(RunRecord { setup, events, .. }: &RunRecord) -> Verdict {
 
 fn requests(RunRecord { events, view, world, .. }: &RunRecord) -> Verdict {
     // `broken` means that the unfinished work violates liveness.
-    if let Some(lost) = world.progress().unfinished.filter(|unfinished| unfinished.broken) {
+    if let Some(lost) = world.progress().unfinished.filter(|unfinished| unfinished.is_violation) {
         return Err(lost.sentence);
     }
 

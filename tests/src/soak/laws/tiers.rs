@@ -149,7 +149,7 @@ fn check_equivalent(tiers: &Tiers, variants: [&str; 2]) -> Verdict {
 fn every_call_ends(tiers: &Tiers) -> Verdict {
     let (world, view) = tiers.run(&[tiers.disruption]);
     // `broken` means that liveness is violated, and `sentence` describes the unfinished work.
-    if let Some(lost) = world.progress().unfinished.filter(|unfinished| unfinished.broken) {
+    if let Some(lost) = world.progress().unfinished.filter(|unfinished| unfinished.is_violation) {
         return Err(lost.sentence);
     }
     check_close(

@@ -142,11 +142,11 @@ fn describe_alarm(world: &World) -> Option<String> {
     }
 
     let progress = world.progress();
-    if let Some(change) = progress.stuck_changes.iter().find(|change| change.broken) {
+    if let Some(change) = progress.stuck_changes.iter().find(|change| change.is_violation) {
         return Some(format!("at {}: {}", world.now(), change.sentence));
     }
     let unfinished = progress.unfinished?;
-    unfinished.broken.then(|| format!("at {}: {}", world.now(), unfinished.sentence))
+    unfinished.is_violation.then(|| format!("at {}: {}", world.now(), unfinished.sentence))
 }
 
 struct Recorder(Vec<Event>);

@@ -196,7 +196,7 @@ fn keep_position_if_text(error: ScenarioError, is_text: bool) -> ScenarioError {
     if is_text { error } else { ScenarioError { line: 0, column: 0, ..error } }
 }
 
-/// Parses an input such as `crash: w1` or `{ crash: "w1" }` for a run of `config`.
+/// Parses an input such as `crash: w1` or `{ crash: "w1" }` for a run of `scenario`.
 ///
 /// # Errors
 /// Returns an error if `argument` is not a valid input.
@@ -255,7 +255,7 @@ fn check_and_record_seed(seed: u64) -> Result<(), JsException> {
             format!("{seed} is more than JavaScript counts exactly: expected at most {SEED_MAX}");
         return Err(ScenarioError {
             path: "seed".to_owned(),
-            ..ScenarioError::without_position(message)
+            ..ScenarioError::without_position(switchyard_api::scenario::Message::verbatim(message))
         }
         .into());
     }
@@ -301,7 +301,8 @@ fn builtin_text(text: &str) -> Result<Option<&'static str>, JsException> {
         truncate_for_message(text),
         spelling_hint(text, &keys)
     );
-    Err(ScenarioError::without_position(message).into())
+    Err(ScenarioError::without_position(switchyard_api::scenario::Message::verbatim(message))
+        .into())
 }
 
 /// Formats an override's value as on the command line, where strings are read as YAML. Free text is

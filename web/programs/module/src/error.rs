@@ -64,7 +64,7 @@ impl From<ScenarioError> for JsException {
             .with("path", error.path)
             .with("line", error.line)
             .with("column", error.column)
-            .with("reason", error.message)
+            .with("reason", error.message.to_string())
     }
 }
 

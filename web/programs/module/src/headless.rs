@@ -67,7 +67,7 @@ pub fn outcome_to_js(
 ) -> Result<JsValue, JsException> {
     // Fails if an error in a scripted policy has stopped the run.
     world.check_scripts()?;
-    let report = Report::new(&scenario, view, world, fingerprint);
+    let report = Report::new(scenario, view, world, fingerprint);
     let progress = world.progress();
     let overrides: Vec<_> = set_paths.iter().map(|path| (path.as_str(), "")).collect();
     let notes = world.append_run_notes(scenario.notes_after_overrides(&overrides));

@@ -54,7 +54,7 @@ impl InfiniteFields {
         }
     }
 
-    /// Checks that each field has no limit in `config`, which must be valid.
+    /// Checks that each field has no limit in `scenario`, which must be valid.
     ///
     /// # Errors
     /// Returns an error for the first field that has a finite default or inherits a value.
@@ -65,7 +65,9 @@ impl InfiniteFields {
                                finite value";
                 return Err(ScenarioError {
                     path: path.clone(),
-                    ..ScenarioError::without_position(message)
+                    ..ScenarioError::without_position(switchyard_api::scenario::Message::verbatim(
+                        message,
+                    ))
                 });
             }
         }
@@ -79,7 +81,7 @@ fn is_unlimited(scenario: &Scenario, path: &str, class: Option<&str>) -> bool {
     let model = Model::new(scenario);
     let policies = &scenario.policies;
     let keys: Vec<_> = path.split('.').collect();
-    let mut named = model.sources().filter(|source| class.is_none_or(|name| name == &source.class));
+    let mut named = model.sources().filter(|source| class.is_none_or(|name| name == source.class));
     let source = keys
         .get(1)
         .and_then(|index| index.parse::<usize>().ok())

@@ -34,7 +34,7 @@ use wasm_bindgen::prelude::wasm_bindgen;
 #[wasm_bindgen(typescript_custom_section)]
 const TYPES: &'static str = include_str!("../types.d.ts");
 
-/// Returns the simulator's version, such as `0.1.0`. Runs of one version are bit-identical on every
+/// Returns the simulator's version, such as `0.2.0`. Runs of one version are bit-identical on every
 /// platform.
 #[wasm_bindgen]
 pub fn version() -> String {

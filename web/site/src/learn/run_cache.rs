@@ -65,7 +65,7 @@ impl RunCache {
         Ok(names)
     }
 
-    /// Loads the configuration of `run` with its overrides applied.
+    /// Loads the scenario of `run` with its overrides applied.
     ///
     /// # Errors
     /// Returns an error if the scenario does not exist or is invalid with the overrides.

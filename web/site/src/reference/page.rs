@@ -130,7 +130,7 @@ impl Page<'_> {
 
     /// Returns the figure element for the demo scenario.
     fn figure(&self) -> Result<String> {
-        let at = representative_time(&self.scenario.clone().into())?;
+        let at = representative_time(&self.scenario.clone())?;
         let mut session = Session::new(self.scenario.clone())?;
         session.seek(at);
         // Placement that filters and scores nodes is best shown by the funnel view, which charts

@@ -31,7 +31,7 @@ const STORM_ATTEMPTS_PER_REQUEST: f64 = 1.3;
 /// Ratio of throughput to goodput above which an outage may be described as a retry storm.
 const STORM_SERVED_PER_ANSWER: f64 = 2.0;
 
-/// Returns a remedy for each lane that differs from `config` in exactly one policy. Returns none
+/// Returns a remedy for each lane that differs from `scenario` in exactly one policy. Returns none
 /// unless the first lane has the scenario's own policies.
 fn remedies(scenario: &Scenario) -> Vec<Remedy> {
     let base = &Model::new(scenario).main_policies();
@@ -214,7 +214,7 @@ mod tests {
     #[test]
     fn retry_storm_lanes_are_reversible_remedies() {
         let scenario = switchyard_api::builtin::scenario("retry-storm").unwrap();
-        let names: Vec<_> = remedies(&scenario.clone().into())
+        let names: Vec<_> = remedies(&scenario.clone())
             .iter()
             .map(|remedy| policy_name_of_input(Lang::En, &remedy.apply))
             .collect();
@@ -228,7 +228,7 @@ mod tests {
                 "Last in, first out"
             ]
         );
-        for Remedy { apply, undo } in remedies(&scenario.clone().into()) {
+        for Remedy { apply, undo } in remedies(&scenario.clone()) {
             let mut policies = scenario.policies.clone();
             assert!(policies.apply_input(&apply));
             assert!(policies != scenario.policies);

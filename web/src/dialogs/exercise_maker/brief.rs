@@ -2,7 +2,6 @@
 
 use serde::{Deserialize, Serialize};
 use switchyard_api::exercise::{AllowedChange, Assignment, DesignBrief, ExerciseFile, Test};
-use switchyard_text::with_language;
 use switchyard_view::builder::TieredSystem;
 use switchyard_view::builder::brief::{offered_change, offered_goals};
 use switchyard_view::text::{Lang, Text};
@@ -67,7 +66,7 @@ impl BriefDraft {
         file.tests.clone_from(&self.goals);
         file.changes.clone_from(&self.changes);
         file.budget = self.budget;
-        with_language(lang, || Assignment::new(file))
+        Assignment::new(file).map_err(|error| error.get(lang).to_owned())
     }
 }
 

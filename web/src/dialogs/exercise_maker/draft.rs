@@ -15,7 +15,6 @@ use switchyard_api::exercise::{Assignment, ExerciseFile, Goal, Judge, LocalisedT
 use switchyard_api::scenario::{Scenario, Step, from_text};
 use switchyard_api::script::Script;
 use switchyard_api::session::Session;
-use switchyard_text::with_language;
 use switchyard_view::builder::TieredSystem;
 use switchyard_view::text::{Lang, Text};
 
@@ -72,7 +71,7 @@ impl CapturedRun {
     }
 
     pub fn parse_scenario(&self) -> Option<Scenario> {
-        Scenario::parse(&self.scenario.to_string()).ok().map(|scenario| scenario)
+        Scenario::parse(&self.scenario.to_string()).ok()
     }
 
     /// Returns the run as a system of tiers, if it has any.
@@ -208,7 +207,7 @@ impl ExerciseDraft {
             return Err(lang.translate(Text::MakeNeedsGoal).to_owned());
         }
 
-        let assignment = with_language(lang, || Assignment::new(file))?;
+        let assignment = Assignment::new(file).map_err(|error| error.get(lang).to_owned())?;
         let exercise = assignment.exercise();
         let solves =
             |inputs: &[Step]| assignment.grade(inputs).is_ok_and(|grade| grade.is_solved(exercise));
@@ -240,7 +239,7 @@ impl ExerciseDraft {
         let scenario = self.run.parse_scenario().ok_or_else(missing_test_error)?;
         let mut file = self.base_file(Text::MakeDefaultCodeTask);
         code.write_into(&mut file, &scenario);
-        let assignment = with_language(lang, || Assignment::new(file))?;
+        let assignment = Assignment::new(file).map_err(|error| error.get(lang).to_owned())?;
         let coding = assignment.coding().ok_or_else(missing_test_error)?;
 
         // Use one judge per seed, so that a script is rejected at the first seed that it fails.

@@ -77,7 +77,7 @@ pub struct BriefState {
 }
 
 impl BriefState {
-    /// Creates the state for the run `config` of `design`. If `old` is a state of the same
+    /// Creates the state for the run `scenario` of `design`. If `old` is a state of the same
     /// assignment, its hint, selection and check are kept, but a change cancels a running check.
     pub fn new(
         assignment: &Rc<Assignment>,

@@ -231,7 +231,7 @@ impl JobTable {
         }
     }
 
-    /// Reconstructs the table from a configuration that it generated, and from the `settings` and
+    /// Reconstructs the table from a scenario that it generated, and from the `settings` and
     /// `practice` parameters of its link.
     pub fn from_scenario(
         scenario: &Scenario,
@@ -254,7 +254,7 @@ impl JobTable {
     pub fn example() -> Self {
         let rows = table::split_pasted_rows("P1 0 8 3\nP2 1 4 1\nP3 2 9 4\nP4 3 5 2\nP5 4 2 5");
         let rules = Settings { quantum: Duration::from_secs(3), ..Settings::default() };
-        Self::new(rows, DEFAULT_METHOD, rules.into())
+        Self::new(rows, DEFAULT_METHOD, rules)
     }
 
     /// Returns the table for a URL fragment: `jobs`, `practice`, or practice with a method, such as
@@ -290,7 +290,7 @@ impl JobTable {
         (JobSet { jobs, io, settings: self.settings.clone() }, rows)
     }
 
-    /// Returns the configuration that runs the jobs under the chosen method.
+    /// Returns the scenario that runs the jobs under the chosen method.
     pub fn scenario(&self) -> Scenario {
         self.job_set().0.scenario(self.method)
     }

@@ -139,7 +139,7 @@ fn run_callback(scene: &Scene, chosen: Vec<ControlPolicy>) -> Callback<MouseEven
     let lang = scene.ui.lang;
     scene.emit.reform(move |_| {
         let session = frame.session();
-        let scenario = with_protocols(&session.scenario(), &chosen, lang);
+        let scenario = with_protocols(session.scenario(), &chosen, lang);
         Command::StartScenario(Box::new(scenario), None)
     })
 }

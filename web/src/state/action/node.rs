@@ -171,7 +171,7 @@ pub fn input_command(frame: &Frame, lang: Lang, input: Input) -> Result<Command,
 
     match with_language(lang, || frame.session().check_input(&input)) {
         Ok(()) => Ok(Command::ApplyInput(input)),
-        Err(rejected) => Err(rejected.0),
+        Err(rejected) => Err(rejected.0.into()),
     }
 }
 

@@ -6,7 +6,7 @@ use super::{NAME_MAX, RUNS_MAX, SavedRun, truncate};
 use serde::{Deserialize, Serialize};
 use switchyard_api::import;
 use switchyard_api::link::RunLink;
-use switchyard_text::localise;
+use switchyard_text::message;
 use switchyard_view::library::{self, OpenError, OpenResult};
 
 /// The file extension of both formats.
@@ -104,7 +104,7 @@ pub fn from_scenario(name: &str, opened: OpenResult) -> ImportResult {
     });
     let describe = |error: OpenError| match error.path.as_str() {
         "" => error.message,
-        path => localise!("{path}: {}", "{path}：{}", error.message),
+        path => message!("{path}: {}", "{path}：{}", error.message).into(),
     };
     prefix_problems(name, run.map_err(describe))
 }
@@ -115,7 +115,7 @@ fn stem(name: &str) -> &str {
 
 fn prefix_problems(name: &str, result: Result<ImportResult, String>) -> ImportResult {
     let (runs, problems) = result.unwrap_or_else(|problem| (Vec::new(), vec![problem]));
-    let add_name = |problem| localise!("{name}: {problem}", "{name}：{problem}");
+    let add_name = |problem| message!("{name}: {problem}", "{name}：{problem}").into();
     (runs, problems.iter().map(add_name).collect())
 }
 
@@ -123,11 +123,12 @@ fn read_list(bytes: &[u8]) -> Result<ImportResult, String> {
     let text = import::decode_utf8_file(bytes).map_err(|error| error.to_string())?;
     let list: RunListFile = serde_json::from_str(&text).map_err(|error| error.to_string())?;
     if list.version != VERSION {
-        return Err(localise!(
+        return Err(message!(
             "{FORMAT_KEY}: {} was written by another version: expected {VERSION}",
             "{FORMAT_KEY}：{} 由其他版本写成：应为 {VERSION}",
             list.version
-        ));
+        )
+        .into());
     }
 
     let (runs, excess) = list.runs.split_at(list.runs.len().min(RUNS_MAX));
@@ -136,7 +137,7 @@ fn read_list(bytes: &[u8]) -> Result<ImportResult, String> {
     for run in runs {
         match decode_run(&run.name, Some(run.saved_ms), &run.link) {
             Ok(run) => imported.push(run),
-            Err(problem) => problems.push(localise!(
+            Err(problem) => problems.push(message!(
                 "{:?}: {problem}",
                 "“{}”：{problem}",
                 switchyard_api::hint::truncate_for_message(&run.name)
@@ -144,13 +145,13 @@ fn read_list(bytes: &[u8]) -> Result<ImportResult, String> {
         }
     }
     if !excess.is_empty() {
-        problems.push(localise!(
+        problems.push(message!(
             "{} more than {RUNS_MAX} runs",
             "{} 超过 {RUNS_MAX} 个运行",
             excess.len()
         ));
     }
-    Ok((imported, problems))
+    Ok((imported, problems.into_iter().map(String::from).collect()))
 }
 
 fn decode_run(name: &str, saved_ms: Option<u64>, text: &str) -> Result<ImportedRun, String> {

@@ -232,7 +232,9 @@ fn check_reopens(encoded_link: &str) -> Result<(), StorageError> {
     if encoded_link.len() > LINK_LIMIT {
         return Err(StorageError::TooLong(encoded_link.len()));
     }
-    RunLink::decode(encoded_link).map(drop).map_err(|error| StorageError::Unreadable(error.0))
+    RunLink::decode(encoded_link)
+        .map(drop)
+        .map_err(|error| StorageError::Unreadable(error.0.into()))
 }
 
 /// Opens the database, creating it if necessary.

@@ -14,7 +14,7 @@ use serde_json::Value;
 use switchyard_api::clock::{Duration, Time};
 use switchyard_api::scenario::{Arrivals, RateRow, RateTable, Scenario};
 use switchyard_api::system::TierKind;
-use switchyard_text::localise;
+use switchyard_text::message;
 
 /// The time between the last row of a load table and an added one.
 const LOAD_STEP_LENGTH: Duration = Duration::from_millis(10_000);
@@ -60,7 +60,7 @@ impl Edit {
     }
 
     /// Applies the edit and returns the validated result. `system` must have been derived from
-    /// `config`.
+    /// `scenario`.
     ///
     /// # Errors
     /// Returns an error if the result is not a valid scenario.
@@ -154,7 +154,7 @@ impl Edit {
             Self::Remove(source) => tiers::remove(scenario, system, source),
             Self::Rename(source, ref name) => {
                 if scenario.workload.iter().any(|other| other.class == *name) {
-                    return Err(localise!("{name:?} is already in use", "“{name}”已被使用").into());
+                    return Err(message!("{name:?} is already in use", "“{name}”已被使用").into());
                 }
                 tiers::rename(scenario, source, name);
             }
@@ -200,7 +200,7 @@ fn set_goal(
     if !max.trim().is_empty() {
         let max = switchyard_api::scenario::from_text::<Duration>(&to_yaml_scalar(max))?;
         let goal = LatencyGoal {
-            metric: LatencyGoal::metric_key(&scenario, statistic),
+            metric: LatencyGoal::metric_key(scenario, statistic),
             max: max.as_secs_f64(),
         };
         scenario.expect.insert(goal.metric.clone(), goal.bounds());

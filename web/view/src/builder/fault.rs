@@ -7,7 +7,7 @@ use crate::numbers::{format_duration, format_percent, format_time, format_trimme
 use crate::text::{Lang, Text};
 use switchyard_api::clock::{Duration, Time};
 use switchyard_api::scenario::{Arrivals, Input, Scenario, Slow, Step};
-use switchyard_text::localise;
+use switchyard_text::message;
 
 #[derive(Clone, Copy, Debug, PartialEq)]
 pub enum FaultKind {
@@ -297,12 +297,13 @@ pub fn late_fault_starts(scenario: &Scenario) -> Vec<Time> {
 /// Checks that a fault that begins at `start` strikes a run that ends at `until`.
 pub(super) fn check_start(start: Time, until: Option<Time>) -> Result<(), String> {
     match until {
-        Some(until) if start >= until => Err(localise!(
+        Some(until) if start >= until => Err(message!(
             "a fault at {} would not happen in a run of {}; start it earlier, or use a longer run",
             "{} 的故障不会在 {} 的运行中发生；请把故障提前，或延长运行时间",
             format_time(start),
             format_duration(until.since(Time::ZERO))
-        )),
+        )
+        .into()),
         _ => Ok(()),
     }
 }

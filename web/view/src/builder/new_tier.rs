@@ -71,7 +71,7 @@ pub(super) fn add_upstream(scenario: &mut Scenario, system: &TieredSystem, calle
 /// else from clients.
 pub(super) fn add_endpoint(scenario: &mut Scenario, system: &TieredSystem, host: usize) {
     let model = &system.scenario().workload[host];
-    let class = free_name(&scenario, "endpoint");
+    let class = free_name(scenario, "endpoint");
     let mut source = Source { class, service: model.service.clone(), ..Source::default() };
     source.tier = model.tier.clone().or_else(|| Some(model.class.clone()));
     source.on_crash = model.on_crash;

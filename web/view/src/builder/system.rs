@@ -71,7 +71,7 @@ pub struct CapacityVariable {
 
 #[derive(Debug)]
 pub struct TieredSystem {
-    /// The configuration without its explicitly listed tasks, of which there may be a million.
+    /// The scenario without its explicitly listed tasks, of which there may be a million.
     pub scenario: Scenario,
     pub graph: CallGraph,
     pub tiers: Vec<Tier>,
@@ -84,7 +84,7 @@ pub struct TieredSystem {
     pub variables: Vec<CapacityVariable>,
     /// The paths of the settings that have no UI control.
     pub uneditable_paths: Vec<String>,
-    /// `config` as JSON, for looking up settings by path.
+    /// `scenario` as JSON, for looking up settings by path.
     document: Value,
 }
 
@@ -379,7 +379,7 @@ fn request_rates(scenario: &Scenario, graph: &CallGraph) -> Vec<Option<f64>> {
         source.mean_rate(scenario.until).or((*depth > 0 && source.think.is_none()).then_some(0.0))
     };
     let mut rates: Vec<_> = scenario.workload.iter().zip(&graph.depths).map(own_rate).collect();
-    for (caller, callee, probability) in graph.flows(&scenario) {
+    for (caller, callee, probability) in graph.flows(scenario) {
         let called = rates[caller].zip(probability).map(|(rate, probability)| rate * probability);
         rates[callee] = rates[callee].zip(called).map(|(rate, called)| rate + called);
     }

@@ -28,7 +28,7 @@ pub struct Confirmation {
 }
 
 impl Confirmation {
-    /// Runs the experiments for all goals that `config` misses. That may take many seconds.
+    /// Runs the experiments for all goals that `scenario` misses. That may take many seconds.
     pub fn all(scenario: &Scenario) -> Vec<Self> {
         let mut confirmations = Vec::new();
         for verdict in confirm_causes(scenario, Budget::default()) {

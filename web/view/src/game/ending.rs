@@ -90,7 +90,7 @@ impl Game {
         player
     }
 
-    /// Returns the decisions in the run of `config` with the moves, from the first move to the win.
+    /// Returns the decisions in the run of `scenario` with the moves, from the first move to the win.
     /// The moves join the script, where one that the run rejects has no effect.
     fn decisions(&self, mut scenario: Scenario) -> Vec<Event> {
         let moves = self.moves();

@@ -100,7 +100,7 @@ impl Contrast {
         }
     }
 
-    /// Returns `config` with the contrasting setting, unless that is invalid for it.
+    /// Returns `scenario` with the contrasting setting, unless that is invalid for it.
     pub fn apply_to(self, scenario: &Scenario) -> Option<Scenario> {
         let (path, value) = match self {
             Self::Balancer(key) => ("policies.balance", key),

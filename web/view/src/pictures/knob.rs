@@ -55,11 +55,11 @@ impl KnobChoice {
         }
     }
 
-    /// Returns `config` with this value applied. Its expected results (`expect`) and policies to
+    /// Returns `scenario` with this value applied. Its expected results (`expect`) and policies to
     /// compare (`lanes`) referred to the old value, so they are removed. A design keeps its goals.
     ///
     /// # Errors
-    /// Returns an error if the value is invalid for `config`.
+    /// Returns an error if the value is invalid for `scenario`.
     pub fn apply_to(&self, scenario: &Scenario) -> Result<Scenario, ScenarioError> {
         if self.overrides.is_empty() {
             return Ok(scenario.clone());
@@ -83,7 +83,7 @@ impl KnobChoice {
 }
 
 impl Knob {
-    /// Returns the knob of the picture for `config`, if it has one.
+    /// Returns the knob of the picture for `scenario`, if it has one.
     pub fn for_scenario(scenario: &Scenario, lang: Lang) -> Option<Self> {
         (Picture::for_scenario(scenario).knob)(&Model::new(scenario), lang)
     }

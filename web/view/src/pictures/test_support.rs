@@ -237,7 +237,7 @@ fn text_errors(frame: &Frame) -> Vec<String> {
 
 fn knob_errors(frame: &Frame, kind: PictureKind) -> Vec<String> {
     let session = frame.session();
-    assert_eq!(PictureKind::from_model(session.model()), kind, "{}", &session.model().title);
+    assert_eq!(PictureKind::from_model(session.model()), kind, "{}", session.model().title);
     let Some(knob) = (picture(frame).knob)(session.model(), Lang::En) else {
         return if kind == PictureKind::Funnel { Vec::new() } else { vec!["no knob".to_owned()] };
     };

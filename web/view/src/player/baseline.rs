@@ -28,11 +28,11 @@ impl Player {
         }
     }
 
-    /// Starts `config`, which is `origin` with one setting changed, and compares the two. What has
+    /// Starts `scenario`, which is `origin` with one setting changed, and compares the two. What has
     /// been simulated of `origin` is reused.
     ///
     /// # Errors
-    /// Returns an error if `config` is invalid, like [`Player::load`].
+    /// Returns an error if `scenario` is invalid, like [`Player::load`].
     pub fn load_variant(&mut self, scenario: Scenario, origin: Scenario) -> Result<(), String> {
         // `UserAction::Edited` is the undoable action of changing the scenario.
         let follows_variant = self.variant_run_id == Some(self.run_id)
@@ -176,7 +176,7 @@ mod tests {
         let slower = scenario.with(&[("batch.speculate", "false")]).unwrap();
         let mut player = Player::new(scenario).unwrap();
         player.set_lookahead_enabled(true);
-        player.set_default_baseline(|_| Some(slower.clone().into()));
+        player.set_default_baseline(|_| Some(slower.clone()));
         (player, slower)
     }
 
@@ -218,7 +218,7 @@ mod tests {
         let mut player = Player::new(origin.clone()).unwrap();
         for queue in ["sjf", "srtf", "lifo"] {
             let variant = origin.with(&[("policies.queue", queue)]).unwrap();
-            player.load_variant(variant.into(), origin.clone().into()).unwrap();
+            player.load_variant(variant, origin.clone()).unwrap();
         }
         assert!(player.undo_or_redo(false).is_some());
         assert!(*player.frame().session().scenario() == origin);
@@ -230,8 +230,8 @@ mod tests {
         let [reloaded, variant] =
             ["sjf", "lifo"].map(|queue| origin.with(&[("policies.queue", queue)]).unwrap());
         let mut player = Player::new(reloaded.clone()).unwrap();
-        player.baseline = start_baseline(origin.clone().into());
-        player.load_variant(variant.into(), origin.into()).unwrap();
+        player.baseline = start_baseline(origin.clone());
+        player.load_variant(variant, origin).unwrap();
         assert!(player.undo_or_redo(false).is_some());
         assert!(*player.frame().session().scenario() == reloaded);
     }
@@ -241,16 +241,13 @@ mod tests {
         let origin = builtin::scenario("convoy-fcfs").unwrap();
         let mut player = Player::new(origin.clone()).unwrap();
         player
-            .load_variant(
-                origin.with(&[("policies.queue", "sjf")]).unwrap().into(),
-                origin.clone().into(),
-            )
+            .load_variant(origin.with(&[("policies.queue", "sjf")]).unwrap(), origin.clone())
             .unwrap();
         assert_eq!(
             *player.frame_after_lookahead().baseline.as_ref().unwrap().session().scenario(),
             origin
         );
-        assert!(player.load_variant(Scenario::default(), origin.into()).is_err());
+        assert!(player.load_variant(Scenario::default(), origin).is_err());
         assert!(
             player.frame_after_lookahead().baseline.is_some(),
             "a value that is refused leaves the comparison"

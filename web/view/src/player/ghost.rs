@@ -193,7 +193,7 @@ fn first_of_choice(inputs: &[Step], last: usize) -> usize {
     first
 }
 
-/// Returns `config` with the built-in rival in place of its main balancer.
+/// Returns `scenario` with the built-in rival in place of its main balancer.
 fn with_rival_balancer(scenario: Scenario) -> Option<Scenario> {
     let mut changed = scenario.clone();
     changed.policies.balance = switchyard_api::policy::Policy::new(SCRIPT_RIVAL)?;

@@ -7,7 +7,7 @@ use switchyard_api::clock::{Duration, Time};
 use switchyard_api::ids::Seq;
 use switchyard_api::predicate::{EventCategory, ParseError, Predicate};
 use switchyard_api::session::{ActionRejected, AdvanceOutcome, BranchId, UserAction, Watch};
-use switchyard_text::localise;
+use switchyard_text::message;
 
 impl Player {
     /// Resets the per-run state after another scenario has been loaded.
@@ -30,9 +30,9 @@ impl Player {
         self.ghost = None;
         self.recordings.clear();
 
-        self.is_sandbox = super::is_sandbox(&self.session.borrow().scenario());
+        self.is_sandbox = super::is_sandbox(self.session.borrow().scenario());
         self.is_scheduling_sandbox =
-            sandbox::is_scheduling_sandbox(&self.session.borrow().scenario());
+            sandbox::is_scheduling_sandbox(self.session.borrow().scenario());
         self.set_auto_speed();
         self.stop_hit = None;
         self.seek_target = None;
@@ -98,7 +98,7 @@ impl Player {
         let others = self.stop_conditions.predicates().filter(|it| it.text() != predicate.text());
         let mut predicates: Vec<_> = others.cloned().collect();
         if predicates.len() >= STOP_CONDITIONS_MAX {
-            let message = localise!(
+            let message = message!(
                 "there can be at most {STOP_CONDITIONS_MAX} breakpoints; remove one first",
                 "断点最多 {STOP_CONDITIONS_MAX} 个，请先移除一个"
             );
@@ -204,7 +204,7 @@ fn check_fits_link(condition: &str) -> Result<(), ParseError> {
     if condition.len() <= STOP_CONDITION_BYTES_MAX {
         return Ok(());
     }
-    let message = localise!(
+    let message = message!(
         "a breakpoint has at most {STOP_CONDITION_BYTES_MAX} bytes",
         "断点最多 {STOP_CONDITION_BYTES_MAX} 字节"
     );

@@ -52,10 +52,10 @@ struct Lane {
 }
 
 impl LaneSessions {
-    /// Creates one lane for each of `choices`, at the start of the run of `config`.
+    /// Creates one lane for each of `choices`, at the start of the run of `scenario`.
     ///
     /// # Errors
-    /// Returns an error if `choices` do not form a valid race for `config`.
+    /// Returns an error if `choices` do not form a valid race for `scenario`.
     pub fn new(scenario: &Scenario, choices: &[LaneChoice]) -> Result<Self, RaceError> {
         Self::from_settings(scenario, &lane_settings(scenario, choices))
     }
@@ -85,7 +85,7 @@ impl LaneSessions {
         };
         let lanes =
             race::lanes(scenario, settings)?.into_iter().map(lane).collect::<Result<_, _>>()?;
-        let mut lanes = Self { lanes, goals: Goals::new(&scenario), snapshots: Rc::new([]) };
+        let mut lanes = Self { lanes, goals: Goals::new(scenario), snapshots: Rc::new([]) };
         lanes.update_snapshots();
         Ok(lanes)
     }
@@ -240,7 +240,7 @@ mod tests {
                 Vec::new(),
             )
         };
-        LaneSessions::new(&scenario.clone().into(), &queues.iter().map(choice).collect::<Vec<_>>())
+        LaneSessions::new(&scenario.clone(), &queues.iter().map(choice).collect::<Vec<_>>())
             .unwrap()
     }
 
@@ -336,7 +336,7 @@ mod tests {
         let choices =
             [&scenario, &scenario.with_script(switchyard_api::script::Role::Queue, endless)]
                 .map(|scenario| LaneChoice::from_model(&Model::new(scenario)));
-        let mut lanes = LaneSessions::new(&scenario.clone().into(), &choices).unwrap();
+        let mut lanes = LaneSessions::new(&scenario.clone(), &choices).unwrap();
         assert!(lanes.seek(Time(26_000_000), &mut || false));
         assert!(lanes.are_at(Time(26_000_000)));
         assert!(lanes.snapshots()[1].session().world().script_fault().is_some());
@@ -348,10 +348,9 @@ mod tests {
         lanes.seek(Time(4_000_000), &mut || false);
         let scenario = library::builtin_scenario(0).unwrap();
         let base_choice = LaneChoice::from_model(&Model::new(&scenario));
-        let mut lanes =
-            LaneSessions::new(&scenario.clone().into(), &[base_choice.clone(), base_choice])
-                .unwrap()
-                .inherit_snapshots(&lanes);
+        let mut lanes = LaneSessions::new(&scenario.clone(), &[base_choice.clone(), base_choice])
+            .unwrap()
+            .inherit_snapshots(&lanes);
         assert!(!lanes.seek(Time(200_000_000), &mut || true));
         assert!(!lanes.are_at(Time(200_000_000)));
         assert_eq!(lanes.snapshots()[0].view.now, Time(4_000_000));

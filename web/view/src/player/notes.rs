@@ -15,7 +15,7 @@ pub(crate) struct NotesTable {
 pub(crate) static NOTES: NotesTable =
     NotesTable { of_scenario: Scenario::notes, update: NotesCache::update };
 
-/// Returns the notes about `config` before it runs.
+/// Returns the notes about `scenario` before it runs.
 pub(super) fn notes_of_scenario(scenario: &Scenario) -> Rc<[Note]> {
     Program::current().notes.map_or_else(Rc::default, |table| (table.of_scenario)(scenario).into())
 }

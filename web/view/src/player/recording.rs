@@ -58,9 +58,9 @@ pub(super) struct Recording {
 }
 
 impl Recording {
-    /// Starts to record `config`. If `replaced` has the same tiers and edges, its history stands in
+    /// Starts to record `scenario`. If `replaced` has the same tiers and edges, its history stands in
     /// until the new run reaches the playhead, so that the picture does not flicker. Returns `None`
-    /// if `config` is invalid or the program has no recordings.
+    /// if `scenario` is invalid or the program has no recordings.
     pub fn new(scenario: Scenario, replaced: Option<&Self>) -> Option<Self> {
         (Program::current().recordings?.start)(scenario, replaced)
     }

@@ -180,7 +180,7 @@ mod tests {
     fn link_beyond_the_first_batch_opens_and_goes_on_seeking() {
         let link = RunLink::from_scenario(builtin::scenario("two-choices").unwrap());
         let at = Time(1_000_000_000);
-        let player = Player::open_in_batches(RunLink { at, ..link }.into(), 100).unwrap();
+        let player = Player::open_in_batches(RunLink { at, ..link }, 100).unwrap();
         assert!(player.view().now < at);
         assert_eq!(player.target_time(), at);
     }

@@ -71,11 +71,11 @@ impl Player {
         self.recordings.is_designing = is_on;
     }
 
-    /// Starts `config`, an edit of the current design, which becomes the previous one. The playhead
+    /// Starts `scenario`, an edit of the current design, which becomes the previous one. The playhead
     /// stays where it is, and so does a pause.
     ///
     /// # Errors
-    /// Returns an error if `config` is invalid, like [`Player::load`].
+    /// Returns an error if `scenario` is invalid, like [`Player::load`].
     pub fn load_design(&mut self, scenario: Scenario) -> Result<(), String> {
         let at = self.target_time();
         self.sync_recordings();
@@ -84,7 +84,7 @@ impl Player {
         Ok(())
     }
 
-    /// Lets the lookahead simulate `config` in its spare time, so that [`Player::load_design`] finds
+    /// Lets the lookahead simulate `scenario` in its spare time, so that [`Player::load_design`] finds
     /// the result ready. Only the latest design is kept, and an invalid one is ignored.
     pub fn prepare_design(&mut self, mut scenario: Scenario) {
         scenario.prune_and_sort_script();
@@ -97,7 +97,7 @@ impl Player {
         self.recordings.prepared.as_ref().is_some_and(Recording::is_awaited)
     }
 
-    /// Stores the results of the experiments on `config`. They are dropped if another run is shown
+    /// Stores the results of the experiments on `scenario`. They are dropped if another run is shown
     /// by now.
     pub fn confirm_causes(&mut self, scenario: &Rc<Scenario>, confirmations: Vec<Confirmation>) {
         if let Some(current) = &mut self.recordings.current
@@ -155,7 +155,7 @@ impl Player {
         self.seek_gradually(at);
     }
 
-    /// Starts `config` as [`Player::load_variant`] does, with `origin` as the previous design.
+    /// Starts `scenario` as [`Player::load_variant`] does, with `origin` as the previous design.
     pub(super) fn load_system_variant(
         &mut self,
         scenario: Scenario,
@@ -232,7 +232,7 @@ fn record_branch(
     Some(recording)
 }
 
-/// Returns `prepared` if it records `config`, and otherwise a new recording.
+/// Returns `prepared` if it records `scenario`, and otherwise a new recording.
 fn resume_or_start(
     prepared: Option<Recording>,
     scenario: Scenario,

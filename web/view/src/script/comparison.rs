@@ -184,7 +184,7 @@ pub struct PolicyComparison {
 }
 
 impl PolicyComparison {
-    /// Starts a comparison. Rows of an `earlier` comparison are reused if their configuration is
+    /// Starts a comparison. Rows of an `earlier` comparison are reused if their scenario is
     /// unchanged, so editing the script costs only one run.
     pub fn new(scenario: &Scenario, role: Role, earlier: Option<&Self>) -> Self {
         let earlier_row = |policy: ComparedPolicy, scenario: &Scenario| {

@@ -166,11 +166,8 @@ mod tests {
     use switchyard_api::script::{Role, Script};
 
     fn finished_comparison(scenario: &Scenario, role: Role, source: &str) -> PolicyComparison {
-        let mut comparison = PolicyComparison::new(
-            &scenario.with_script(role, Script::new(source)).into(),
-            role,
-            None,
-        );
+        let mut comparison =
+            PolicyComparison::new(&scenario.with_script(role, Script::new(source)), role, None);
         assert!(comparison.summary_sentence(Lang::En).is_none());
         assert!(comparison.advance(|| false));
         comparison
@@ -286,11 +283,8 @@ mod tests {
         let scenario = sample_scenario(Role::Queue)
             .0
             .with_script(Role::Queue, Script::new("fn key(task, now) { 1 }"));
-        let rerun = PolicyComparison::new(
-            &scenario.into(),
-            Role::Queue,
-            Some(&compare_queue_key("task.work")),
-        );
+        let rerun =
+            PolicyComparison::new(&scenario, Role::Queue, Some(&compare_queue_key("task.work")));
         let has_outcome: Vec<_> = rerun.rows.iter().map(|row| row.outcome.is_some()).collect();
         assert_eq!(has_outcome, [false, true, true, true, true]);
     }

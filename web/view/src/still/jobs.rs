@@ -250,7 +250,7 @@ mod tests {
         let (parsed, io) = parse_jobs_with_io(&rows);
         let jobs = parsed.jobs.into_iter().map(|(_, job)| job).collect();
         let rules = Settings { quantum: Duration::from_secs(3), ..Default::default() };
-        let set = JobSet { jobs, io, settings: rules.into() };
+        let set = JobSet { jobs, io, settings: rules };
 
         let mut player = Player::new(set.scenario(method)).unwrap();
         let svg = still::draw(&mut player, at, &FigureOptions { kind, ..Default::default() });

@@ -14,7 +14,7 @@ use switchyard_api::scenario::model::Model;
 use switchyard_api::scenario::{Input, Scenario, ScenarioError, Step, to_inline_yaml};
 use switchyard_api::yaml::{self, Node, NodeDeserializer, Pair, ReadError, Value};
 use switchyard_api::{builtin, hint};
-use switchyard_text::{Message, localise, message, phrase, suggestion_suffix};
+use switchyard_text::{Message, message, phrase, suggestion_suffix};
 
 /// The maximum number of steps.
 pub const STEPS_MAX: usize = 40;
@@ -81,14 +81,15 @@ impl Story {
         let mut text = text;
         if let Some(payload) = text.strip_prefix(LINK_PREFIX) {
             unpacked = unpack(payload)
-                .map_err(|_| localise!("the link was cut or changed", "链接被截断或改动过"))?;
+                .map_err(|_| message!("the link was cut or changed", "链接被截断或改动过"))?;
             text = &unpacked;
         }
         if text.len() > FILE_BYTES_MAX {
-            return Err(localise!(
+            return Err(message!(
                 "a story has at most {FILE_BYTES_MAX} bytes",
                 "故事至多 {FILE_BYTES_MAX} 字节"
-            ));
+            )
+            .into());
         }
         let parsed = yaml::parse(text).and_then(|root| read_story(&root));
         parsed.map_err(|error| ScenarioError::from(error).to_string())

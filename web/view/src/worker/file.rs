@@ -44,7 +44,7 @@ pub fn decode(answer: &str) -> OpenResult {
     for (source, tasks) in scenario.workload.iter_mut().zip(tasks) {
         source.tasks = tasks;
     }
-    Ok(Imported { scenario: scenario, ignored })
+    Ok(Imported { scenario, ignored })
 }
 
 #[cfg(test)]

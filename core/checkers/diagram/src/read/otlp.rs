@@ -246,7 +246,7 @@ pub(super) fn recording_from_spans(
             from: record.start.0 - origin,
             to: end(record) - origin,
             text,
-            severity: severity,
+            severity,
         });
 
         recording.marks.extend(record.events.iter().map(|event| {
@@ -256,7 +256,7 @@ pub(super) fn recording_from_spans(
                 lane: participant,
                 at: event.time.0 - origin,
                 text: Text::untranslated(sanitised(&event.name)),
-                severity: severity,
+                severity,
             }
         }));
     }

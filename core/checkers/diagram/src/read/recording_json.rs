@@ -104,12 +104,7 @@ fn add_row(recording: &mut Recording, list: &str, row: &Value) -> Option<()> {
         |column: usize| row[column].as_u64().filter(|lane| *lane < count).map(|lane| lane as usize);
     let mark = || {
         let (_, severity) = SEVERITIES.into_iter().find(|(name, _)| row[2] == *name)?;
-        Some(Mark {
-            lane: lane(0)?,
-            at: time(&row[1])?,
-            text: text_at(row, 3)?,
-            severity: severity,
-        })
+        Some(Mark { lane: lane(0)?, at: time(&row[1])?, text: text_at(row, 3)?, severity })
     };
 
     match list {
@@ -117,13 +112,13 @@ fn add_row(recording: &mut Recording, list: &str, row: &Value) -> Option<()> {
         "facts" => recording.facts.push(text_at(row, 0)?),
         "marks" => recording.marks.push(mark()?),
         "spans" => {
-            let Mark { lane, at, text, severity: severity } = mark()?;
+            let Mark { lane, at, text, severity } = mark()?;
             recording.spans.push(Span {
                 lane,
                 from: at,
                 to: time(&row[5])?.max(at),
                 text,
-                severity: severity,
+                severity,
             });
         }
         _ => {

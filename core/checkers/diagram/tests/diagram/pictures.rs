@@ -197,14 +197,8 @@ fn disorderly_recordings_with_extreme_times_are_drawn_tidily() {
             let text = Text::untranslated(&*label);
             let severity = [Severity::Plain, Severity::Bad][rng.below(2)];
             match rng.below(5) {
-                0 => recording.marks.push(Mark { lane: from, at, text, severity: severity }),
-                1 => recording.spans.push(Span {
-                    lane: from,
-                    from: at,
-                    to: end,
-                    text,
-                    severity: severity,
-                }),
+                0 => recording.marks.push(Mark { lane: from, at, text, severity }),
+                1 => recording.spans.push(Span { lane: from, from: at, to: end, text, severity }),
                 2 => recording.violated = Some(ViolatedProperty { promise: "p", at, text }),
                 choice => recording.messages.push(Message {
                     from,

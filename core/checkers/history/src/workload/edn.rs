@@ -11,7 +11,6 @@ const DEPTH_MAX: usize = 48;
 /// A value of `results.edn` or `history.edn`. It is displayed on 1 line, without control
 /// characters.
 #[derive(Clone, Debug, PartialEq, Eq)]
-#[non_exhaustive]
 pub enum Edn {
     /// Nil, a boolean, a number, a string, or any JSON that a node sent.
     Data(Json),

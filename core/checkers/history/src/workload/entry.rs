@@ -22,7 +22,6 @@ const CODES: [(i64, &str, bool); 11] = [
 /// An event of a client or of the nemesis (the fault injector). Its Jepsen index is its position in
 /// the history.
 #[derive(Clone, Debug, PartialEq, Eq)]
-#[non_exhaustive]
 pub struct Entry {
     /// Nanoseconds since the start.
     pub time: u64,
@@ -46,7 +45,6 @@ pub struct Entry {
 
 /// The source of a history entry.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
-#[non_exhaustive]
 pub enum Process {
     /// A client worker. It changes to a new number after an `info` outcome.
     Client(u64),
@@ -56,7 +54,6 @@ pub enum Process {
 
 /// The invocation of an operation, or one of its 3 outcomes.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-#[non_exhaustive]
 pub enum Kind {
     /// The operation was invoked.
     Invoke,
@@ -70,7 +67,6 @@ pub enum Kind {
 
 /// The reason why a request did not get the expected response.
 #[derive(Clone, Debug, PartialEq, Eq)]
-#[non_exhaustive]
 pub enum Failure {
     /// No response arrived in time.
     Timeout,

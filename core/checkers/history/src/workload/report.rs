@@ -10,7 +10,6 @@ pub(super) const EXAMPLES_MAX: usize = 8;
 
 /// The verdicts on a history, and their reasons.
 #[derive(Clone, Debug, PartialEq, Eq)]
-#[non_exhaustive]
 pub struct Report {
     /// The verdict under Maelstrom's rules: valid, invalid or unknown.
     pub verdict: Holds,
@@ -30,7 +29,6 @@ pub struct Report {
 
 /// A reason why a run is not valid.
 #[derive(Clone, Debug, PartialEq, Eq)]
-#[non_exhaustive]
 pub struct Finding {
     /// The kind of finding, such as `lost`, `poll-skip` or `G1a`.
     pub name: String,
@@ -48,7 +46,6 @@ pub struct Finding {
 
 /// A value of `broadcast` or `g-set` that a node lacks in the end.
 #[derive(Clone, Debug, PartialEq, Eq)]
-#[non_exhaustive]
 pub struct MissingValue {
     /// The node whose read lacks the value.
     pub node: String,
@@ -60,7 +57,6 @@ pub struct MissingValue {
 
 /// The rule set under which a verdict is reached.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
-#[non_exhaustive]
 pub enum Rules {
     /// The rules that Maelstrom applies.
     Maelstrom,
@@ -70,7 +66,6 @@ pub enum Rules {
 
 /// Quantiles of latencies, in whole milliseconds.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-#[non_exhaustive]
 pub struct Latencies {
     /// The minimum latency.
     pub min: u64,

@@ -12,7 +12,9 @@ impl Replicas {
     pub fn names(&self) -> ValidNames<'static> {
         let control = self.replica_set().iter().map(super::step::replica_name).collect();
         let check_metric = Box::new(|_: &str| {
-            Err("a schedule has no metrics: ask about roles, term of, log of or commit of".into())
+            Err(switchyard_text::Message::verbatim(
+                "a schedule has no metrics: ask about roles, term of, log of or commit of",
+            ))
         });
         ValidNames { workers: Vec::new(), control, tasks: Vec::new(), figures: Some(check_metric) }
     }

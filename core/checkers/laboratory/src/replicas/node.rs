@@ -68,7 +68,7 @@ impl Replicas {
             membership: self.membership,
             storage: storage.clone(),
         };
-        let mut replica = Replica::start(boot, &mut out);
+        let replica = Replica::start(boot, &mut out);
 
         let status = replica.status();
         let register = Register::default();

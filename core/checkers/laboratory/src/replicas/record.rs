@@ -226,7 +226,7 @@ impl<'a> Recorder<'a> {
 
     /// Adds a labelled event to the timeline of replica `id`.
     fn mark(&mut self, id: ReplicaId, text: Text, severity: Severity) {
-        self.recording.marks.push(Mark { lane: id.index(), at: self.at, text, severity: severity });
+        self.recording.marks.push(Mark { lane: id.index(), at: self.at, text, severity });
         self.recording.causes.push(self.cause);
     }
 

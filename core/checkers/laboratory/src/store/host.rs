@@ -104,7 +104,7 @@ impl Sim<'_> {
         let membership = Membership::from_voters(ReplicaSet::first_n(nodes.into()));
         // Notes are the reasons for a replica's decisions, which are not needed here.
         let mut out = Outbox::without_notes();
-        let mut replica = Replica::start(
+        let replica = Replica::start(
             StartupConfig { id, params, membership, storage: storage.clone() },
             &mut out,
         );

@@ -150,7 +150,7 @@ impl Sim<'_> {
                 lane: participant,
                 at: self.now.0 as i64,
                 text: label(),
-                severity: severity,
+                severity,
             });
         }
     }
@@ -167,13 +167,7 @@ impl Sim<'_> {
         {
             let from = during.start.0 as i64;
             let to = during.end.0 as i64;
-            self.journal.spans.push(Span {
-                lane: participant,
-                from,
-                to,
-                text: label(),
-                severity: severity,
-            });
+            self.journal.spans.push(Span { lane: participant, from, to, text: label(), severity });
         }
     }
 

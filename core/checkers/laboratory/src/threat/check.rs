@@ -211,6 +211,9 @@ fn require(path: &str, holds: bool, message: impl Into<String>) -> CheckResult {
     if holds {
         Ok(())
     } else {
-        Err(Problem { path: format!("threat.{path}"), message: message.into() })
+        Err(Problem {
+            path: format!("threat.{path}"),
+            message: switchyard_text::Message::verbatim(message),
+        })
     }
 }

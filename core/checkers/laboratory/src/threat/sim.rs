@@ -255,13 +255,7 @@ impl<'a> AttackSimulation<'a> {
         let client = self.participant_name(command.client);
         let text = text!("t{task} of {client}", "{client} 的 t{task}");
         let severity = if is_legitimate { Severity::Good } else { Severity::Fault };
-        self.recording.spans.push(Span {
-            lane: worker,
-            from: at,
-            to: at,
-            text,
-            severity: severity,
-        });
+        self.recording.spans.push(Span { lane: worker, from: at, to: at, text, severity });
         self.checker.settled_commands.push(command.clone());
 
         if is_replayed && self.checker.started_tasks.contains(&task) {
@@ -313,12 +307,7 @@ impl<'a> AttackSimulation<'a> {
     }
 
     pub fn record_mark(&mut self, participant: usize, severity: Severity, text: Text) {
-        self.recording.marks.push(Mark {
-            lane: participant,
-            at: self.now as i64,
-            text,
-            severity: severity,
-        });
+        self.recording.marks.push(Mark { lane: participant, at: self.now as i64, text, severity });
     }
 
     pub fn attacker_index(&self) -> usize {

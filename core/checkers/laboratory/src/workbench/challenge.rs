@@ -6,7 +6,6 @@ use switchyard_history::workload::{Options, Workload};
 
 /// A Gossip Glomers challenge, which is passed when all its tests are valid.
 #[derive(Clone, Copy, Debug)]
-#[non_exhaustive]
 pub struct Challenge {
     /// The challenge's name, such as `3c`.
     pub name: &'static str,

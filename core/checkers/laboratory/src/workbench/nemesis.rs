@@ -8,7 +8,6 @@ use switchyard_base::rng::Rng;
 
 /// A source of faults. None of them touches clients or services.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-#[non_exhaustive]
 pub enum Nemesis {
     /// Links are cut in both directions, in one of Maelstrom's four partition shapes.
     Partition,

@@ -23,7 +23,6 @@ pub trait Nodes {
 
 /// A notable event during a run.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-#[non_exhaustive]
 pub enum RunNotification<'s> {
     /// All nodes are initialised, and the operations begin.
     Operating,
@@ -53,7 +52,6 @@ pub enum Input<'l> {
 
 /// An output of a node.
 #[derive(Clone, Debug, PartialEq, Eq)]
-#[non_exhaustive]
 pub enum Output {
     /// The node prints a line, which should be a message.
     Line(String),
@@ -65,7 +63,6 @@ pub enum Output {
 
 /// The reason that a run ended without a verdict.
 #[derive(Clone, Debug, PartialEq, Eq)]
-#[non_exhaustive]
 pub struct Abort {
     /// The node at fault.
     pub node: usize,

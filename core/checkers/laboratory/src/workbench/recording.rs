@@ -129,7 +129,7 @@ impl Run {
         };
         let participant =
             self.test.nodes.iter().position(|name| *name == call.node).unwrap_or_default();
-        Mark { lane: participant, at: (call.time / 1_000) as i64, text, severity: severity }
+        Mark { lane: participant, at: (call.time / 1_000) as i64, text, severity }
     }
 
     fn draw_fault(&self, effect: &FaultEffect, time: &Range<Time>, recording: &mut Recording) {

@@ -12,7 +12,6 @@ use switchyard_own_raft::Failure;
 
 /// The record of a finished run.
 #[derive(Clone, Debug)]
-#[non_exhaustive]
 pub struct Run {
     /// The run's settings.
     pub test: TestSettings,
@@ -45,7 +44,6 @@ pub struct Run {
 
 /// Delays in a real-time run that are caused by the machine rather than by the nodes.
 #[derive(Clone, Copy, Debug, Default, PartialEq)]
-#[non_exhaustive]
 pub struct MachineLag {
     /// The longest time by which the host was late for an event.
     pub host_delay_max: Duration,

@@ -18,7 +18,6 @@ const FAULTS_MAX: u64 = 10_000;
 
 /// The settings that determine a run, together with the seed and the nodes' program.
 #[derive(Clone, Debug, PartialEq)]
-#[non_exhaustive]
 pub struct TestSettings {
     /// The workload that the clients run.
     pub workload: Workload,
@@ -62,7 +61,6 @@ pub struct TestSettings {
 
 /// The distribution of latencies.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-#[non_exhaustive]
 pub enum LatencyDistribution {
     /// Always the mean.
     Constant,
@@ -74,7 +72,6 @@ pub enum LatencyDistribution {
 
 /// Exclusive upper limits on the performance metrics of a broadcast test.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-#[non_exhaustive]
 pub struct Thresholds {
     /// The limit on messages between servers per operation.
     pub messages_per_operation: u64,

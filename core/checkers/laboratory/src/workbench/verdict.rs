@@ -16,7 +16,6 @@ use switchyard_own_raft::Rule;
 
 /// The lenient and strict verdicts on a run, and its statistics.
 #[derive(Clone, Debug)]
-#[non_exhaustive]
 pub struct Verdict {
     /// The reason that the run is not valid under Maelstrom's rules or misses a threshold, if any.
     pub lenient_failure: Option<FailureReason>,
@@ -36,7 +35,6 @@ pub struct Verdict {
 
 /// The reason that a run is not valid.
 #[derive(Clone, Debug, PartialEq, Eq)]
-#[non_exhaustive]
 pub struct FailureReason {
     /// The kind of failure, such as `lost`.
     pub name: String,

@@ -19,7 +19,7 @@ fn recording(text: &str) -> Recording {
 /// Returns the key of the property that a run violates, if any.
 fn violated_property(text: &str) -> Option<&'static str> {
     let recording = recording(text);
-    let violation = recording.broken.as_ref().map(|violation| violation.promise);
+    let violation = recording.violated.as_ref().map(|violation| violation.promise);
     let holds = JudgedRecording::new(recording, None).unwrap().caption(Language::En).holds;
     violation.or((holds == Some(false)).then_some("linearizability"))
 }
@@ -479,7 +479,7 @@ fn a_trace_for_etcds_specification_receives_only_what_was_sent() {
 fn a_reassigned_task_is_no_fault_but_a_replayed_one_is() {
     let severities = |text: &str| -> Vec<_> {
         let spans = recording(text).spans.into_iter();
-        spans.filter(|span| span.text.en.ends_with(" of A")).map(|span| span.tone).collect()
+        spans.filter(|span| span.text.en.ends_with(" of A")).map(|span| span.severity).collect()
     };
     let threat = |step: &str, attacker: &str| {
         format!(

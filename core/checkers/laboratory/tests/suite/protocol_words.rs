@@ -60,9 +60,9 @@ fn a_majority_across_two_ballots_chooses_nothing() {
 #[test]
 fn two_chosen_values_violate_safety_before_they_are_learned() {
     let steps = format!("{CHOOSE_Y}, campaign n3, exchange Prepare n3 n1, deliver Accept n3 n1");
-    let violation = run("{paxos: {mistake: own_value}}", &steps).broken.unwrap();
+    let violation = run("{paxos: {mistake: own_value}}", &steps).violated.unwrap();
     assert_eq!(violation.text.en, "Safety violated: both Y and Z are chosen.");
-    assert_eq!(run("paxos", &steps).broken, None);
+    assert_eq!(run("paxos", &steps).violated, None);
 }
 
 #[test]

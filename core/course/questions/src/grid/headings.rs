@@ -48,7 +48,6 @@ const ALL_WORDS_MAX: usize = 40;
 
 /// A heading that is known.
 #[derive(Clone, Copy, Debug)]
-#[non_exhaustive]
 pub struct Heading {
     /// The meaning of the column.
     pub meaning: Meaning,
@@ -60,7 +59,6 @@ pub struct Heading {
 
 /// The certainty with which a heading means its column.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-#[non_exhaustive]
 pub enum Clarity {
     /// A word or a phrase.
     Name,

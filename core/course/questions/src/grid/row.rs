@@ -19,7 +19,6 @@ const SENTENCE_WORDS: &str =
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
 #[cfg_attr(feature = "schema", derive(schemars::JsonSchema))]
 #[serde(rename_all = "camelCase")]
-#[non_exhaustive]
 pub struct GridRow {
     /// The whole line, for messages.
     pub text: String,

@@ -15,6 +15,7 @@ const ATTEMPTS_MAX: usize = 2_000;
 /// An execution to stamp, and pairs of its events to compare.
 #[derive(Clone, Debug)]
 pub struct Question {
+    /// The processes, with their events and messages.
     pub execution: Execution,
     /// Three pairs, of which at least one is ordered and one is concurrent.
     pub pairs: Vec<[usize; 2]>,

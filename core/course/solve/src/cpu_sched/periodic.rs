@@ -84,7 +84,7 @@ pub(super) fn solve(
         Source { tasks: jobs.iter().map(spec).collect(), ..scenarios::empty_source("jobs") };
     let scenario = scenarios::with_servers(1, policy.clone(), vec![source]);
     let mut chart = Chart::new(jobs.len());
-    simulate_into_chart(case, scenario.into(), context_switch, &mut chart)?;
+    simulate_into_chart(case, scenario, context_switch, &mut chart)?;
     Ok(answer(&tasks, &jobs, &chart.merged_bars(), horizon))
 }
 

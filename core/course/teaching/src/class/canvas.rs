@@ -16,7 +16,6 @@ const STUDENT_HEADINGS: [&str; 5] = ["Student", "ID", "SIS User ID", "SIS Login 
 const POINTS_LABEL: &str = "Points Possible";
 
 /// A gradebook for Canvas's import.
-#[non_exhaustive]
 pub struct CanvasGradebook {
     /// The file to import.
     pub csv: String,

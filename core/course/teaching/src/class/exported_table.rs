@@ -21,7 +21,7 @@ use super::unread::{Unread, is_file_name, names_file_or_link};
 use std::cmp::Reverse;
 use student_columns::StudentColumns;
 use switchyard_import::table::split_rows;
-use switchyard_text::localise;
+use switchyard_text::message;
 
 /// A row's line number and its cells.
 type Record = (usize, Vec<String>);
@@ -138,11 +138,11 @@ impl Table {
             let width = if self.header.is_empty() { cells.len() } else { self.header.len() };
             let has_rows = |delimiter| spanned.iter().all(|it| is_whole_row(it, delimiter, width));
             if spanned.len() > 1 && width > 1 && [',', ';', '\t'].into_iter().any(has_rows) {
-                return Err(localise!(
+                return Err(message!(
                     "line {line}: a quotation mark at the start of a cell takes in the rows below it: \
                      close it in its own line, or remove it",
                     "第 {line} 行：某个单元格开头的引号把下面几行也括了进去：请在本行内闭合，或将其删去"
-                ));
+                ).into());
             }
         }
         Ok(())

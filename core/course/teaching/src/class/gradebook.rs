@@ -47,7 +47,6 @@ impl GradedClass {
     }
 
     /// Returns the scores of [`Self::gradebook`] in the layout that Canvas imports.
-    #[doc(hidden)]
     pub fn canvas_gradebook(&self) -> CanvasGradebook {
         let exercises = self.exercises();
         let titles: Vec<_> = exercises.iter().map(|entry| self.heading(entry)).collect();
@@ -55,7 +54,6 @@ impl GradedClass {
     }
 
     /// Returns the number of exercises that each student solved, for a Moodle assignment.
-    #[doc(hidden)]
     pub fn moodle_worksheet(&self) -> MoodleWorksheet {
         let mut students = self.students_with_scores();
         for student in self.students_without_total() {

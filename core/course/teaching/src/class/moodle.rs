@@ -16,7 +16,6 @@ const HEADINGS: [&str; 4] = ["Identifier", "Full name", "Grade", "Last modified 
 const ZERO: &str = "0.000001";
 
 /// A grading worksheet for a Moodle assignment.
-#[non_exhaustive]
 pub struct MoodleWorksheet {
     /// The file to upload.
     pub csv: String,

@@ -11,7 +11,6 @@ const SUBJECT_LENGTH_MAX: usize = 120;
 
 /// A kind of guess.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-#[doc(hidden)]
 pub enum NoteKind {
     /// A worksheet was read as a list of students.
     ReadSheet,

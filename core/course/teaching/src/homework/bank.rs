@@ -17,7 +17,6 @@ use switchyard_questions::sheet::note_shortage;
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Deserialize)]
 #[cfg_attr(feature = "schema", derive(schemars::JsonSchema))]
 #[serde(rename_all = "lowercase")]
-#[non_exhaustive]
 pub enum BankFormat {
     /// Moodle XML, with questions of the type "Embedded answers (Cloze)".
     #[default]

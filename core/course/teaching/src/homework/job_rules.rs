@@ -17,7 +17,6 @@ impl HomeworkOptions {
     /// # Errors
     /// Returns an error if an option is invalid, or if a rule stays open. The message then names the
     /// flag that settles it.
-    #[doc(hidden)]
     pub fn settle(&self, question: &mut Question) -> Result<StatedRules, String> {
         let lang = self.lang;
         if !self.policies.is_empty() {

@@ -13,7 +13,6 @@ impl HomeworkOptions {
     ///
     /// # Errors
     /// Returns an error if the table or an option is invalid, or if the question leaves a rule open.
-    #[doc(hidden)]
     pub fn solve(&self) -> Result<(Vec<Value>, Vec<String>), String> {
         let lang = self.lang;
         let mut question = Question::read(&self.table);

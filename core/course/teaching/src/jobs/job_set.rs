@@ -149,7 +149,7 @@ impl JobSet {
         ))
     }
 
-    /// Returns the configuration that simulates these jobs under `method`.
+    /// Returns the scenario that simulates these jobs under `method`.
     pub fn scenario(&self, method: SchedulingMethod) -> Scenario {
         let task = |job: &Job| TaskSpec {
             name: Some(job.name.clone()),
@@ -207,7 +207,7 @@ impl JobSet {
         }
     }
 
-    /// Returns whether `scenario` looks like a result of [`Self::config`], under any discipline.
+    /// Returns whether `scenario` looks like a result of [`Self::scenario`], under any discipline.
     pub fn is_table_run(scenario: &Scenario) -> bool {
         let has_jobs = matches!(&scenario.workload[..], [source] if source.class == CLASS && !source.tasks.is_empty());
         has_jobs && scenario.title.is_empty() && scenario.nodes.len() == 1
@@ -222,8 +222,8 @@ impl JobSet {
         }
     }
 
-    /// Recovers the jobs and the method from which `config` was built, if any. Settings that
-    /// `config` does not record come from `settings`.
+    /// Recovers the jobs and the method from which `scenario` was built, if any. Settings that
+    /// `scenario` does not record come from `settings`.
     pub fn from_scenario(
         scenario: &Scenario,
         mut settings: Settings,

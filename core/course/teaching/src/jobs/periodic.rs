@@ -13,7 +13,7 @@ pub use switchyard_questions::periodic::{Bar, Plan, Policy, has_periods};
 /// The class of the workload, which distinguishes the scenario of a plan from others.
 const CLASS: &str = "periodic tasks";
 
-/// Returns the configuration that runs the jobs of `plan` up to its horizon.
+/// Returns the scenario that runs the jobs of `plan` up to its horizon.
 pub fn scenario(plan: &Plan) -> Scenario {
     let mut tasks = Vec::new();
     for job in plan.jobs() {
@@ -30,18 +30,17 @@ pub fn scenario(plan: &Plan) -> Scenario {
         });
     }
 
-    let scenario = Scenario {
+    Scenario {
         version: VERSION,
         until: Some(Time(plan.horizon)),
         nodes: vec![NodeSpec { name: Some("CPU".to_owned()), ..NodeSpec::default() }],
         workload: vec![Source { class: CLASS.to_owned(), tasks, ..Source::default() }],
         policies: Policies { queue: queue_policy(plan), ..Policies::default() },
         ..Scenario::default()
-    };
-    scenario.into()
+    }
 }
 
-/// Returns whether `run` looks like a result of [`config`].
+/// Returns whether `run` looks like a result of [`scenario`].
 pub fn is_periodic_run(run: &Scenario) -> bool {
     run.workload.first().is_some_and(|source| source.class == CLASS)
 }

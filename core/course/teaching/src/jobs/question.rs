@@ -30,7 +30,6 @@ const QUOTE_MAX: usize = 300;
 
 /// A question as it was understood.
 #[derive(Clone, Debug, PartialEq, Eq)]
-#[non_exhaustive]
 pub struct Question {
     /// The jobs and their unit.
     pub table: PastedTable,
@@ -46,7 +45,6 @@ pub struct Question {
 
 /// The rules that a question states. Times are in the unit of its table.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
-#[non_exhaustive]
 pub struct StatedRules {
     /// The quanta of round robin. A question may ask for several, and the first one applies.
     pub quanta: Vec<Duration>,
@@ -70,7 +68,6 @@ pub struct StatedRules {
 
 /// A rule that a question leaves unclear, or states in words that cannot be read.
 #[derive(Clone, Debug, PartialEq, Eq)]
-#[non_exhaustive]
 pub struct OpenRule {
     /// The kind of the rule.
     pub kind: RuleKind,

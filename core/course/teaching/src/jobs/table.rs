@@ -6,12 +6,11 @@
 mod columns;
 mod paste;
 
-use super::{Job, JobSet, NAME_MAX, Settings};
+use super::{Job, JobSet, NAME_MAX};
 use switchyard_base::clock::{Duration, Time};
 use switchyard_import::table::{parse_burst_list, split_unit};
 use switchyard_scenario::{Bursts, IoBurst};
 
-#[doc(hidden)]
 pub use {
     columns::{MEANINGS, meaning_name, read_grid},
     paste::PastedTable,
@@ -79,7 +78,6 @@ pub fn parse_jobs(rows: &[Row]) -> ParsedJobs {
 
 /// Parses a job table in which a burst may be a list such as `3 (2) 2`. Also returns the I/O bursts
 /// of each job that can run.
-#[doc(hidden)]
 pub fn parse_jobs_with_io(rows: &[Row]) -> (ParsedJobs, Vec<Vec<IoBurst>>) {
     read_rows(rows, |text| {
         if text.is_empty() {
@@ -156,7 +154,6 @@ fn shorten(name: &str, index: usize, rows: &[Row]) -> String {
 }
 
 /// Formats the jobs of `set` as table rows, including their I/O bursts.
-#[doc(hidden)]
 pub fn job_set_rows(set: &JobSet) -> Vec<Row> {
     set.jobs.iter().enumerate().map(|(index, job)| job_row(job, set.io_of(index))).collect()
 }
@@ -196,7 +193,6 @@ pub fn parse_micros(text: &str) -> Option<u64> {
 }
 
 /// Returns the seconds in the unit with this `symbol`, such as `ms`.
-#[doc(hidden)]
 pub fn unit_seconds(symbol: &str) -> f64 {
     split_unit(&format!("1{symbol}")).map_or(1.0, |(_, seconds)| seconds)
 }

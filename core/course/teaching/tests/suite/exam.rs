@@ -86,12 +86,14 @@ fn jobs_queue_for_devices_and_may_begin_and_end_with_io() {
 
 #[test]
 fn homework_varies_jobs_with_io_and_states_its_rules() {
-    let mut options = HomeworkOptions::default();
-    options.table = "P1 0 3 (disk 2) 4\nP2 1 2 (disk 4) 3\nP3 2 5\nP4 4 2 (disk 1)".to_owned();
-    options.policies = vec!["srtf".to_owned(), "mlfq".to_owned()];
-    options.sheets = 3;
-    options.context_switch = Some(1.0);
-    options.preempted_to_back = true;
+    let options = HomeworkOptions {
+        table: "P1 0 3 (disk 2) 4\nP2 1 2 (disk 4) 3\nP3 2 5\nP4 4 2 (disk 1)".to_owned(),
+        policies: vec!["srtf".to_owned(), "mlfq".to_owned()],
+        sheets: 3,
+        context_switch: Some(1.0),
+        preempted_to_back: true,
+        ..Default::default()
+    };
     let homework = Homework::new(&options).unwrap();
 
     for sheet in homework.json().as_array().unwrap() {
@@ -206,9 +208,11 @@ fn equal_priorities_take_turns_only_if_the_rule_is_set() {
 
 #[test]
 fn homework_warns_of_a_quantum_that_no_burst_exceeds() {
-    let mut options = HomeworkOptions::default();
-    options.table = "Job,Arrival (ms),Burst (ms)\nA,0,7\nB,1,5\nC,2,9".to_owned();
-    options.sheets = 1;
+    let mut options = HomeworkOptions {
+        table: "Job,Arrival (ms),Burst (ms)\nA,0,7\nB,1,5\nC,2,9".to_owned(),
+        sheets: 1,
+        ..Default::default()
+    };
     let warns = |options: &HomeworkOptions| {
         Homework::new(options).unwrap().notes().join("\n").contains("never preempts")
     };
@@ -254,12 +258,14 @@ fn practice_accepts_a_job_on_either_cpu_but_not_on_both() {
 
 #[test]
 fn homework_states_its_machine_and_refuses_conflicting_rules() {
-    let mut options = HomeworkOptions::default();
-    options.table = "A 0 6 2, B 1 4 1, C 2 7 2, D 3 5 1, E 4 2 2".to_owned();
-    options.policies = vec!["mlq".to_owned(), "lrtf".to_owned()];
-    options.sheets = 2;
-    options.cpus = Some(2);
-    options.memory_limit = Some(3);
+    let mut options = HomeworkOptions {
+        table: "A 0 6 2, B 1 4 1, C 2 7 2, D 3 5 1, E 4 2 2".to_owned(),
+        policies: vec!["mlq".to_owned(), "lrtf".to_owned()],
+        sheets: 2,
+        cpus: Some(2),
+        memory_limit: Some(3),
+        ..Default::default()
+    };
     let homework = Homework::new(&options).unwrap();
     let pages = homework.html(&[homework.sheets(), homework.answers()].concat());
     for text in

@@ -10,12 +10,13 @@ use switchyard_teaching::markup::Lang;
 const TABLE: &str = "P1 0 8 3 20\nP2 1 4 1 9\nP3 2 9 4 30\nP4 4 5 2 14\nP5 7 2 5 25";
 
 fn options(table: &str, policies: &str, sheets: usize) -> HomeworkOptions {
-    let mut options = HomeworkOptions::default();
-    options.table = table.to_owned();
-    options.sheets = sheets;
-    options.quantum = Some(3.0);
-    options.policies = policies.split_whitespace().map(str::to_owned).collect();
-    options
+    HomeworkOptions {
+        table: table.to_owned(),
+        sheets,
+        quantum: Some(3.0),
+        policies: policies.split_whitespace().map(str::to_owned).collect(),
+        ..Default::default()
+    }
 }
 
 fn sheets(options: &HomeworkOptions) -> Vec<Value> {

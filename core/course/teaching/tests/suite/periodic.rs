@@ -236,12 +236,13 @@ fn practice_accepts_the_simulated_chart_and_explains_a_wrong_slot() {
 }
 
 fn options(table: &str, policies: &[&str], sheets: usize) -> HomeworkOptions {
-    let mut options = HomeworkOptions::default();
-    options.subject = HomeworkSubject::Periodic;
-    options.table = table.to_owned();
-    options.policies = policies.iter().map(|key| (*key).to_owned()).collect();
-    options.sheets = sheets;
-    options
+    HomeworkOptions {
+        subject: HomeworkSubject::Periodic,
+        table: table.to_owned(),
+        policies: policies.iter().map(|key| (*key).to_owned()).collect(),
+        sheets,
+        ..Default::default()
+    }
 }
 
 /// Returns the period, execution time and deadline of each task on each sheet.

@@ -117,10 +117,12 @@ fn a_scenario_notes_logs_whose_leader_cannot_have_been_elected() {
 }
 
 fn sheets(model: &str, count: usize) -> Result<Vec<Value>, String> {
-    let mut options = HomeworkOptions::default();
-    options.subject = HomeworkSubject::Logs;
-    options.table = model.to_owned();
-    options.sheets = count;
+    let options = HomeworkOptions {
+        subject: HomeworkSubject::Logs,
+        table: model.to_owned(),
+        sheets: count,
+        ..Default::default()
+    };
     Ok(serde_json::from_value(Homework::new(&options)?.json()).unwrap())
 }
 

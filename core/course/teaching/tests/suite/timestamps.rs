@@ -10,10 +10,12 @@ use switchyard_teaching::timestamps::{TimestampOptions, TimestampReport};
 const EVENTS: &str = "P1: a b c; P2: d e f; P3: g h i; b -> e, f -> i, g -> c";
 
 fn homework(events: &str, sheets: usize) -> Result<Homework, String> {
-    let mut options = HomeworkOptions::default();
-    options.timestamps = true;
-    options.table = events.to_owned();
-    options.sheets = sheets;
+    let options = HomeworkOptions {
+        timestamps: true,
+        table: events.to_owned(),
+        sheets,
+        ..Default::default()
+    };
     Homework::new(&options)
 }
 

@@ -10,7 +10,7 @@ use super::ziggurat::Ziggurat;
 use super::{Fault, check_not_too_long, check_ordered, check_positive, param_error};
 use crate::clock::{Duration, LONGEST_MICROS, MICROS_PER_SECOND, Time};
 use crate::rng::Rng;
-use switchyard_text::localise;
+use switchyard_text::{Message, message};
 
 /// Maximum arrival rate per second: one task per microsecond.
 pub(super) const RATE_MAX: f64 = 1e6;
@@ -128,7 +128,7 @@ impl ArrivalSampler {
     ///
     /// # Errors
     /// Returns an error if [`Arrivals::check`] fails.
-    pub fn new(arrivals: &Arrivals) -> Result<Self, String> {
+    pub fn new(arrivals: &Arrivals) -> Result<Self, Message> {
         arrivals.check().map_err(|(_, message)| message)?;
         let gaps_with_rate = |rate: f64| Gaps::with_mean(MICROS_PER_SECOND as f64 / rate);
         let gaps_with_mean = |mean: Duration| Gaps::with_mean(mean.0 as f64);
@@ -298,7 +298,7 @@ impl Arrivals {
                 } else {
                     param_error(
                         "rate",
-                        localise!(
+                        message!(
                             "a mean burst has {burst} tasks (rate × on): expected at least \
                              {BURST_MIN}",
                             "平均每批有 {burst} 个任务（rate × on）：至少应为 {BURST_MIN} 个"
@@ -312,7 +312,7 @@ impl Arrivals {
                 if !(0.0..=1.0).contains(&swing) {
                     return param_error(
                         "swing",
-                        localise!(
+                        message!(
                             "swing is {swing}: expected a number from 0 to 1",
                             "swing 为 {swing}：应为 0 到 1 的数"
                         ),
@@ -325,7 +325,7 @@ impl Arrivals {
                 } else {
                     param_error(
                         "period",
-                        localise!(
+                        message!(
                             "a period has {tasks} tasks (rate × period): expected at most \
                              {PERIOD_TASKS_MAX}",
                             "每个周期有 {tasks} 个任务（rate × period）：最多为 \
@@ -388,7 +388,7 @@ fn check_rate(rate: f64) -> Result<(), Fault> {
     } else {
         param_error(
             "rate",
-            localise!(
+            message!(
                 "rate is {rate}: expected a number of tasks per second above 0 and at most \
                  {RATE_MAX}",
                 "rate 为 {rate}：应为每秒任务数，大于 0 且不超过 {RATE_MAX}"
@@ -556,7 +556,10 @@ mod tests {
                 "a period has 9000000000000000 tasks (rate × period): expected at most 10000000000",
             ),
         ] {
-            assert_eq!(arrivals.check().map_err(|(_, message)| message), Err(message.to_owned()));
+            assert_eq!(
+                arrivals.check().map_err(|(_, message)| message.to_string()),
+                Err(message.to_owned())
+            );
         }
     }
 

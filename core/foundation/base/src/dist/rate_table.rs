@@ -11,7 +11,7 @@ use crate::quantity;
 use crate::rng::Rng;
 use serde::{Deserialize, Serialize};
 use std::sync::Arc;
-use switchyard_text::localise;
+use switchyard_text::message;
 
 /// Maximum number of rows in a table.
 const ROWS_MAX: usize = 100_000;
@@ -73,14 +73,14 @@ impl RateTable {
             let (key, message) = match self.rows[..index].last() {
                 _ if !(0.0..=RATE_MAX).contains(&rate) => (
                     "rate",
-                    localise!(
+                    message!(
                         "rate is {rate}: expected 0 to {RATE_MAX} tasks per second",
                         "rate 为 {rate}：应为每秒 0 到 {RATE_MAX} 个任务"
                     ),
                 ),
                 Some(previous) if at < previous.at => (
                     "at",
-                    localise!(
+                    message!(
                         "{at} is out of order: expected at least {}",
                         "{at} 的位置不对：不应早于 {}",
                         previous.at
@@ -88,7 +88,7 @@ impl RateTable {
                 ),
                 None if ramp => (
                     "ramp",
-                    localise!(
+                    message!(
                         "a ramp starts at the previous row: add a row with the initial rate",
                         "渐变从上一行开始：请先加一行，写明初始速率"
                     ),
@@ -99,7 +99,7 @@ impl RateTable {
         }
 
         if self.rows.len() > ROWS_MAX || self.peak_rate() == 0.0 {
-            let message = localise!(
+            let message = message!(
                 "expected 1 to {ROWS_MAX} rows, at least one with a rate above 0",
                 "应有 1 到 {ROWS_MAX} 行，且至少有一行的速率大于 0"
             );

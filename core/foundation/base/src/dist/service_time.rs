@@ -17,7 +17,7 @@ use crate::rng::Rng;
 use serde::{Deserialize, Serialize, Serializer};
 use std::collections::BTreeMap;
 use std::sync::Arc;
-use switchyard_text::localise;
+use switchyard_text::message;
 
 /// Maximum number of measured samples.
 const SAMPLES_MAX: usize = 1_000_000;
@@ -146,7 +146,7 @@ impl ServiceTime {
                 if !(1..=SAMPLES_MAX).contains(&times.len()) {
                     param_error(
                         "",
-                        localise!(
+                        message!(
                             "{} samples: expected 1 to {SAMPLES_MAX}",
                             "有 {} 个样本：应为 1 到 {SAMPLES_MAX} 个",
                             times.len()
@@ -208,7 +208,7 @@ impl Quantiles {
                 _ => {
                     return Err((
                         String::new(),
-                        localise!(
+                        message!(
                             "{:?} is not a percentile: expected one such as p50 or p99.9, min or max",
                             "“{}”不是分位数：应写成 p50、p99.9 这样的形式，或 min、max",
                             truncate_for_message(key)
@@ -230,7 +230,7 @@ impl Quantiles {
         {
             return Err((
                 String::new(),
-                localise!(
+                message!(
                     "expected 2 percentiles or more, and none below an earlier one",
                     "至少需要 2 个分位数，且后面的不能小于前面的"
                 ),

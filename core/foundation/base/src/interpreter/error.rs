@@ -2,7 +2,7 @@
 
 use serde::{Deserialize, Serialize};
 use std::fmt;
-use switchyard_text::{Language, Message, localise, selected_language, suggestion_suffix};
+use switchyard_text::{Language, Message, message, selected_language, suggestion_suffix};
 
 /// An error in a script.
 #[derive(Clone, Debug, Eq, Serialize, Deserialize)]
@@ -61,7 +61,7 @@ impl fmt::Display for ScriptError {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         match self.line {
             0 => f.write_str(&self.message_with_suggestion()),
-            line => f.write_str(&localise!(
+            line => f.write_str(&message!(
                 "line {line} of the script: {}",
                 "脚本第 {line} 行：{}",
                 self.message_with_suggestion()

@@ -3,7 +3,7 @@
 use crate::clock::{Duration, LONGEST_MICROS};
 use serde::{Serialize, Serializer};
 use std::fmt;
-use switchyard_text::{localise, phrase};
+use switchyard_text::{message, phrase};
 
 /// One parameter of a policy.
 #[derive(Debug)]
@@ -150,34 +150,33 @@ impl fmt::Display for ParamKind {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         match self {
             Self::Duration { min, max, .. } if max.0 >= LONGEST_MICROS => {
-                f.write_str(&localise!("a length of time from {min} up", "时长，至少 {min}"))
+                f.write_str(&message!("a length of time from {min} up", "时长，至少 {min}"))
             }
-            Self::Durations { min, max, .. } if max.0 >= LONGEST_MICROS => f.write_str(&localise!(
+            Self::Durations { min, max, .. } if max.0 >= LONGEST_MICROS => f.write_str(&message!(
                 "a length of time from {min} up, or a list of them",
                 "时长或时长的列表，至少 {min}"
             )),
-            Self::Durations { min, max, .. } => f.write_str(&localise!(
+            Self::Durations { min, max, .. } => f.write_str(&message!(
                 "a length of time from {min} to {max}, or a list of them",
                 "时长或时长的列表，{min} 到 {max}"
             )),
-            Self::Integers { min, max, .. } => f.write_str(&localise!(
+            Self::Integers { min, max, .. } => f.write_str(&message!(
                 "a whole number from {min} to {max}, or a list of them",
                 "整数或整数的列表，{min} 到 {max}"
             )),
-            Self::Duration { min, max, .. } => f.write_str(&localise!(
+            Self::Duration { min, max, .. } => f.write_str(&message!(
                 "a length of time from {min} to {max}",
                 "时长，{min} 到 {max}"
             )),
-            Self::Integer { min, max, .. } => f.write_str(&localise!(
-                "a whole number from {min} to {max}",
-                "整数，{min} 到 {max}"
-            )),
+            Self::Integer { min, max, .. } => {
+                f.write_str(&message!("a whole number from {min} to {max}", "整数，{min} 到 {max}"))
+            }
             Self::Real { min, max, .. } => {
-                f.write_str(&localise!("a number from {min} to {max}", "数，{min} 到 {max}"))
+                f.write_str(&message!("a number from {min} to {max}", "数，{min} 到 {max}"))
             }
             Self::Flag { .. } => f.write_str(phrase!("true or false", "true 或 false").localised()),
             Self::Choice { options, .. } => {
-                f.write_str(&localise!("one of {}", "下列之一：{}", options.join(", ")))
+                f.write_str(&message!("one of {}", "下列之一：{}", options.join(", ")))
             }
         }
     }

@@ -14,7 +14,7 @@ use serde::de::{
 };
 use std::fmt;
 use std::marker::PhantomData;
-use switchyard_text::{localise, message, phrase};
+use switchyard_text::{Message, Phrase, message, phrase};
 
 impl<'de, F: Family> Deserialize<'de> for Policy<F> {
     fn deserialize<D: Deserializer<'de>>(deserializer: D) -> Result<Self, D::Error> {
@@ -29,7 +29,7 @@ impl<'de, F: Family> Visitor<'de> for PolicyVisitor<F> {
     type Value = Policy<F>;
 
     fn expecting(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
-        f.write_str(&localise!(
+        f.write_str(&message!(
             "a {} policy: its key, or a map from its key to its parameters",
             "{} 策略：策略名，或者由策略名到参数的映射",
             F::NAME
@@ -109,7 +109,7 @@ const LABELS: [&str; 8] =
 
 /// Returns a "did you mean" hint for the unknown policy key `word`. It suggests a similar key or,
 /// if `word` is a parameter name or one of `LABELS`, shows the syntax of a policy with parameters.
-fn suggestion<F: Family>(word: &str, valid_keys: &[&str]) -> String {
+fn suggestion<F: Family>(word: &str, valid_keys: &[&str]) -> Message {
     let typo_hint = spelling_hint(word, valid_keys);
     if !typo_hint.is_empty() {
         return typo_hint;
@@ -126,10 +126,10 @@ fn suggestion<F: Family>(word: &str, valid_keys: &[&str]) -> String {
         F::table().iter().find(|entry| !entry.params.is_empty() && LABELS.contains(&lower.as_str()))
     };
     let Some((position, entry)) = with_param.or_else(|| Some((0, labelled()?))) else {
-        return String::new();
+        return Phrase::EMPTY.into();
     };
     let param = &entry.params[position];
-    localise!(
+    message!(
         " (did you mean {{{}: {{{}: {}}}}}?)",
         "（是否应为 {{{}: {{{}: {}}}}}？）",
         entry.key,
@@ -186,7 +186,7 @@ impl<'de, F: Family> Visitor<'de> for Params<F> {
     type Value = Policy<F>;
 
     fn expecting(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
-        f.write_str(&localise!("the parameters of {}", "{} 的参数", self.0.key()))
+        f.write_str(&message!("the parameters of {}", "{} 的参数", self.0.key()))
     }
 
     fn visit_unit<E: de::Error>(self) -> Result<Policy<F>, E> {

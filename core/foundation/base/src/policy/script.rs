@@ -16,7 +16,6 @@ pub const KEY: &str = "script";
 pub const INDEX: usize = 255;
 
 /// A policy family's support for scripts.
-#[doc(hidden)]
 pub struct ScriptSupport<T: ?Sized> {
     /// Description of the scripted policy, in the form of a table entry. Its `build` is not called.
     pub entry: Entry<T>,

@@ -429,15 +429,15 @@ fn unexpected<'n>(node: &'n Node) -> Unexpected<'n> {
 
 fn describe_found(found: &Unexpected) -> Message {
     match found {
-        Unexpected::Bool(value) => Message::verbatim(value.to_string()),
-        Unexpected::Unsigned(value) => Message::verbatim(value.to_string()),
-        Unexpected::Signed(value) => Message::verbatim(value.to_string()),
-        Unexpected::Float(value) => Message::verbatim(value.to_string()),
+        Unexpected::Bool(value) => Message::from_error(value),
+        Unexpected::Unsigned(value) => Message::from_error(value),
+        Unexpected::Signed(value) => Message::from_error(value),
+        Unexpected::Float(value) => Message::from_error(value),
         Unexpected::Str(text) => message!("the text {:?}", "文本“{}”", truncate_for_message(text)),
         Unexpected::Unit => message!("nothing", "空的"),
         Unexpected::Seq => message!("a list", "列表"),
         Unexpected::Map => message!("a map", "映射"),
-        other => Message::verbatim(other.to_string()),
+        other => Message::from_error(other),
     }
 }
 

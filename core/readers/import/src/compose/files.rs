@@ -6,7 +6,7 @@ use std::borrow::Cow;
 use switchyard_base::hint::truncate_for_message;
 use switchyard_base::yaml::{self, Node, Pair, ReadError, SourcePosition, Value};
 use switchyard_scenario::{ScenarioError, TEXT_LIMIT, repair_yaml};
-use switchyard_text::{Message, message};
+use switchyard_text::message;
 
 /// The maximum number of files parsed for one import.
 const FILES_MAX: usize = 200;
@@ -89,7 +89,7 @@ impl<'b> Files<'b> {
         };
         let mut documents = yaml::parse_documents(text).map_err(|error| {
             let ScenarioError { line, column, path, message } = error.into();
-            let mut message = Message::verbatim(message);
+            let mut message = message;
             if text.lines().any(is_template_line) {
                 message = message!(
                     "this is a template for a Compose file, with {{{{ }}}} or {{% %}} to fill in: \
@@ -116,7 +116,8 @@ impl<'b> Files<'b> {
             return error;
         }
         let local_error = ScenarioError { line: error.line % LINES_PER_FILE, ..error };
-        ScenarioError::without_position(format!(
+        ScenarioError::without_position(message!(
+            "{}, {local_error}",
             "{}, {local_error}",
             truncate_for_message(&self.names[file])
         ))

@@ -9,7 +9,7 @@ use crate::tree::{
 use switchyard_algorithms::kube::{Labels, Operator, Quantities, Requirement};
 use switchyard_base::order::CollectOrdered as _;
 use switchyard_base::yaml::{Node, Pair, ReadError, Value};
-use switchyard_text::{phrase, with_bilingual_error};
+use switchyard_text::{Message, phrase};
 
 /// Returns the value at the key path `path` below `node`.
 pub fn value_at<'n, 'a>(node: &'n Node<'a>, path: &[&str]) -> Option<&'n Node<'a>> {
@@ -112,6 +112,6 @@ pub fn new_requirement(
     operator: Operator,
     values: Vec<String>,
 ) -> Result<Requirement, ReadError> {
-    with_bilingual_error(|| Requirement::new(&key, operator, values.clone()))
-        .map_err(ReadError::unlocated)
+    Requirement::new(&key, operator, values)
+        .map_err(|error| ReadError::unlocated(Message::from_error(error)))
 }

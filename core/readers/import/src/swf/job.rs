@@ -3,7 +3,7 @@
 use switchyard_base::clock::Duration;
 use switchyard_base::hint::truncate_for_message;
 use switchyard_scenario::ScenarioError;
-use switchyard_text::{Phrase, localise, phrase};
+use switchyard_text::{Message, Phrase, message, phrase};
 
 const COLUMNS: [Phrase; 18] = [
     phrase!("job number", "作业编号"),
@@ -78,7 +78,7 @@ impl Job {
         let mut numbers = [0.0; 18];
         let mut count = 0;
         for word in text.split_whitespace() {
-            let error_at = |name: &str, message: String| {
+            let error_at = |name: &str, message: Message| {
                 let before = word.as_ptr() as usize - text.as_ptr() as usize;
                 let column = text[..before].chars().count() as u32 + 1;
                 ScenarioError { line, column, path: name.to_owned(), message }
@@ -86,7 +86,7 @@ impl Job {
             let Some(name) = COLUMNS.get(count).map(|column| column.english()) else {
                 return Err(error_at(
                     "",
-                    localise!(
+                    message!(
                         "more than 18 columns: {word:?} is extra",
                         "超过 18 列：多出了“{word}”"
                     ),
@@ -96,7 +96,7 @@ impl Job {
             let number = number(word).ok_or_else(|| {
                 error_at(
                     name,
-                    localise!(
+                    message!(
                         "{:?} where a number was expected",
                         "这里是“{}”，应为数",
                         truncate_for_message(word)
@@ -105,7 +105,7 @@ impl Job {
             })?;
             // Clock adjustments can produce negative values, which are harmless in unused columns.
             if number < 0.0 && number != -1.0 && USED.contains(&count) {
-                let message = localise!(
+                let message = message!(
                     "{number} where a number from 0 up, or -1 for unknown, was expected",
                     "这里是 {number}，应为不小于 0 的数，未知则为 -1"
                 );
@@ -118,7 +118,7 @@ impl Job {
 
         if count < 18 {
             let column = text.trim_end().chars().count() as u32 + 1;
-            let message = localise!(
+            let message = message!(
                 "the line ends after {count} of 18 columns: expected the {} here",
                 "这一行只有 18 列中的 {count} 列：这里应为{}",
                 COLUMNS[count]

@@ -17,7 +17,6 @@ const HEADINGS_MAX: usize = 200;
 const SAMPLE_LENGTH_MAX: usize = 20;
 
 /// The headings of a table that was not fully recognised, and their current assignment to columns.
-#[doc(hidden)]
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct ColumnChooser {
     /// The distinct headings, each with a sample cell from the first row.

@@ -545,6 +545,8 @@ pub(super) fn did_you_mean(column: &str, header: &StringRecord) -> Option<String
     let unknown =
         header.iter().map(Heading::parse).filter(|heading| heading.known_column().is_none());
     unknown
-        .map(|heading| switchyard_base::hint::spelling_hint(&heading.normalised_name, &long_names))
+        .map(|heading| {
+            switchyard_base::hint::spelling_hint(&heading.normalised_name, &long_names).to_string()
+        })
         .find(|hint| !hint.is_empty())
 }

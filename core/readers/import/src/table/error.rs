@@ -4,7 +4,6 @@ use switchyard_scenario::ScenarioError;
 
 /// An error in a table, with the required column to which the user could assign one of the table's
 /// headings to fix it.
-#[doc(hidden)]
 #[derive(Clone, Debug, PartialEq)]
 pub struct TableError {
     /// The error message and its position.

@@ -6,13 +6,12 @@ use super::names::KNOWN_COLUMNS;
 use serde::{Deserialize, Serialize};
 use std::collections::BTreeMap;
 use switchyard_base::hint::{spelling_hint, truncate_for_message};
-use switchyard_text::localise;
+use switchyard_text::{Message, message};
 
 /// Columns that are only fallbacks for others, and cannot be mapped.
 const FALLBACK_COLUMNS: [&str; 2] = ["time", "walltime"];
 
 /// A mapping from known columns to the headings of a table.
-#[doc(hidden)]
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
 pub struct ColumnMap {
     /// The headings, keyed by the column's index in [`KNOWN_COLUMNS`].
@@ -24,7 +23,7 @@ impl ColumnMap {
     ///
     /// # Errors
     /// Returns an error if `column` is not a name of a column that can be mapped.
-    pub fn set(&mut self, column: &str, heading: &str) -> Result<(), String> {
+    pub fn set(&mut self, column: &str, heading: &str) -> Result<(), Message> {
         let Some((index, _)) = column_by_name(&Heading::parse(column).normalised_name)
             .filter(|(index, _)| !FALLBACK_COLUMNS.contains(&KNOWN_COLUMNS[*index].0))
         else {
@@ -34,7 +33,7 @@ impl ColumnMap {
                 .filter(|name| !FALLBACK_COLUMNS.contains(name));
             let names: Vec<_> = ["work"].into_iter().chain(names).collect();
             let hint = spelling_hint(column, &names);
-            return Err(localise!(
+            return Err(message!(
                 "there is no column {:?}: expected one of {}{hint}",
                 "没有列“{}”：可用的有 {}{hint}",
                 truncate_for_message(column),

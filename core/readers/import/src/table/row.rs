@@ -12,7 +12,7 @@ use csv::StringRecord;
 use switchyard_base::clock::{Duration, LONGEST_MICROS, MICROS_PER_SECOND, Time};
 use switchyard_base::hint::truncate_for_message;
 use switchyard_scenario::{Io, ScenarioError, TaskSpec};
-use switchyard_text::{Phrase, localise, phrase};
+use switchyard_text::{Message, Phrase, message, phrase};
 
 pub(super) use bursts::RowBursts;
 
@@ -138,7 +138,7 @@ impl<'r> Row<'r> {
         }
     }
 
-    fn error(&self, column: &str, message: String) -> ScenarioError {
+    fn error(&self, column: &str, message: Message) -> ScenarioError {
         let line = self.record.position().map_or(0, |position| position.line() as u32);
         let index = self.columns.position_of(column).map_or(1, |(index, _)| index as u32 + 1);
         ScenarioError { line, column: index, path: column.to_owned(), message }
@@ -154,12 +154,12 @@ impl<'r> Row<'r> {
         self.error(
             column,
             match cause {
-                NumberError::NotANumber => localise!(
+                NumberError::NotANumber => message!(
                     "{:?} where {expected} was expected",
                     "这里是“{}”，应为{expected}",
                     truncate_for_message(cell)
                 ),
-                NumberError::TimeTooLarge => localise!(
+                NumberError::TimeTooLarge => message!(
                     "{:?} is too large: a time is at most {} s, about 285 years. For a smaller \
                      unit, write it behind the column's name, such as (ms) or (ns)",
                     "“{}”太大：时间最多为 {} 秒，约 285 年。如果单位比秒小，请写在列名后面，如 \
@@ -168,7 +168,7 @@ impl<'r> Row<'r> {
                     LONGEST_MICROS / MICROS_PER_SECOND
                 ),
                 NumberError::AmbiguousDate => {
-                    localise!(
+                    message!(
                         "{:?} may begin with the day or with the month: write dates as 2026-01-31",
                         "无法判断“{}”是日在前还是月在前：日期请写成 2026-01-31 的形式",
                         truncate_for_message(cell)
@@ -177,7 +177,7 @@ impl<'r> Row<'r> {
                 NumberError::Ambiguous => {
                     let as_integer = cell.replace(',', "");
                     let as_decimal = cell.replace(',', ".");
-                    localise!(
+                    message!(
                         "{:?} may be {} or {}: write it without the comma",
                         "“{}”可能是 {} 或 {}：请去掉逗号",
                         truncate_for_message(cell),
@@ -269,8 +269,10 @@ impl<'r> Row<'r> {
             return Ok(Some(Duration(length.0 / processors.max(1))));
         }
         match (self.instant("start")?, self.instant("end")?) {
-            (Some(start), Some(end)) if end < start => Err(self
-                .error("end", localise!("this end is before its start", "结束时间早于开始时间"))),
+            (Some(start), Some(end)) if end < start => {
+                Err(self
+                    .error("end", message!("this end is before its start", "结束时间早于开始时间")))
+            }
             (Some(start), Some(end)) => Ok(Some(end.since(start))),
             _ => Ok(None),
         }
@@ -295,7 +297,7 @@ impl<'r> Row<'r> {
         if !self.conventions.epoch.has_dates() {
             for column in ["due", "deadline"] {
                 if self.cell_text(column).and_then(Date::parse).is_some() {
-                    let message = localise!(
+                    let message = message!(
                         "this deadline is a date, but the arrivals are not: write them as dates too, \
                          or write the time that the task has",
                         "截止时间是日期，而到达时间不是：请把到达时间也写成日期，或者改写为任务可用的时长"
@@ -311,7 +313,7 @@ impl<'r> Row<'r> {
             Some(_) => {
                 let error = self.error(
                     "due",
-                    localise!(
+                    message!(
                         "this deadline is not after the arrival of its task",
                         "截止时间应晚于任务的到达时间"
                     ),
@@ -474,7 +476,7 @@ impl<'r> Row<'r> {
     fn missing_error(&self, column: &str) -> ScenarioError {
         let width = self.columns.width;
         if self.record.len() < width {
-            let message = localise!(
+            let message = message!(
                 "{} columns where the header has {width}",
                 "这一行有 {} 列，而表头有 {width} 列",
                 self.record.len()
@@ -483,7 +485,7 @@ impl<'r> Row<'r> {
         } else {
             self.error(
                 column,
-                localise!("nothing where a time was expected", "这里应有时间，却是空的"),
+                message!("nothing where a time was expected", "这里应有时间，却是空的"),
             )
         }
     }
@@ -502,7 +504,7 @@ impl<'r> Row<'r> {
                 "put a cell with a comma in it in quotes, or semicolons between the columns",
                 "含有逗号的单元格请加引号，或者用分号分隔各列"
             );
-            let message = localise!(
+            let message = message!(
                 "{} columns where the header has {width}: {advice}",
                 "这一行有 {} 列，而表头有 {width} 列：{advice}",
                 self.record.len()
@@ -538,7 +540,7 @@ impl<'r> Row<'r> {
             weight: weight.map_err(|_| {
                 self.error(
                     "weight",
-                    localise!("a whole number from 1 up was expected", "应为不小于 1 的整数"),
+                    message!("a whole number from 1 up was expected", "应为不小于 1 的整数"),
                 )
             })?,
             period: self.positive_duration("period")?,

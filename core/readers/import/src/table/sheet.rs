@@ -16,7 +16,7 @@ use std::borrow::Cow;
 use switchyard_plaintext::cells::{Row, Rows};
 use switchyard_plaintext::invisible::remove_invisible;
 use switchyard_scenario::ScenarioError;
-use switchyard_text::{Phrase, localise, phrase};
+use switchyard_text::{Phrase, message, phrase};
 
 /// The number of lines searched for the header.
 pub(super) const HEAD_LINES_MAX: usize = 60;
@@ -119,7 +119,7 @@ fn check_quotes(row: &Row) -> Result<(), ScenarioError> {
         line: cell.line as u32,
         column: index as u32 + 1,
         path: String::new(),
-        message: localise!(
+        message: message!(
             "the quote that opens this cell is not closed: add one at the cell's end",
             "这个单元格开头的引号没有闭合：请在单元格末尾补上引号"
         ),
@@ -488,7 +488,7 @@ fn no_header_error(head: &str, map: &ColumnMap) -> TableError {
     };
     let line = first.position().map_or(1, |position| position.line() as u32);
     let names = guess_columns(&rows).join(delimiter);
-    let message = localise!(
+    let message = message!(
         "the header row is missing: put a line that names the columns above this one, such \
          as\n{names}",
         "缺少表头：请在这一行上面加一行列名，例如\n{names}"
@@ -538,7 +538,7 @@ fn missing_error(column: &str, header: &StringRecord, hint: &str) -> ScenarioErr
         .map(switchyard_base::hint::truncate_for_message)
         .collect();
     let line = header.position().map_or(1, |position| position.line() as u32);
-    let message = localise!(
+    let message = message!(
         "the column {column:?} is missing: the header names {}{hint}",
         "缺少列“{column}”：表头中有 {}{hint}",
         names.join(", ")

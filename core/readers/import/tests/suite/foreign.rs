@@ -52,6 +52,6 @@ fn a_compressed_file_is_recognised() {
         .unwrap();
     assert_eq!(
         open("log.gz", &encoder.finish().unwrap()).unwrap_err().message,
-        UnsupportedFormat::Haproxy.to_string()
+        UnsupportedFormat::Haproxy.to_string().as_str()
     );
 }

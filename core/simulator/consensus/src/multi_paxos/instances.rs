@@ -12,7 +12,6 @@ const LINEAR_SCAN_MAX: usize = 8;
 
 /// An instance with a value.
 #[derive(Debug, PartialEq, Eq, Hash)]
-#[doc(hidden)]
 pub struct Instance<'a, C> {
     pub entry: &'a Entry<C>,
     /// The last ballot accepted in this instance; `Ballot::NONE` for a value that was only learned.

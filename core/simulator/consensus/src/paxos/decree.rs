@@ -22,7 +22,9 @@ pub struct Acceptor<V> {
 
 /// An action that a [`Decree`] asks its caller to perform.
 pub enum Step<V> {
+    /// Writes the acceptor's state to disk.
     Persist(Acceptor<V>),
+    /// Sends a message to each of the replicas.
     Send(ReplicaSet, Synod<V>),
     /// Record the reason for a decision in the trace.
     Note(Why),
@@ -50,18 +52,22 @@ pub struct Decree<V> {
     group: ReplicaGroup,
     /// The rule of the protocol that is broken on purpose, if any.
     mistake: Option<Mistake>,
+    /// The state of this replica's acceptor.
     pub acceptor: Acceptor<V>,
     /// The highest ballot seen in any message.
     highest_seen: Ballot,
     attempt: Option<Attempt<V>>,
+    /// The chosen value, once this replica has learnt it.
     pub chosen: Option<V>,
 }
 
 impl<V: Clone> Decree<V> {
+    /// Creates a decree whose acceptor resumes from `acceptor`.
     pub fn new(group: ReplicaGroup, mistake: Option<Mistake>, acceptor: Acceptor<V>) -> Self {
         Self { group, mistake, acceptor, highest_seen: Ballot::NONE, attempt: None, chosen: None }
     }
 
+    /// Returns the acceptors that have agreed in the proposer's current phase.
     pub fn agreeing_acceptors(&self) -> ReplicaSet {
         self.attempt.as_ref().map_or(ReplicaSet::EMPTY, |attempt| attempt.answers)
     }
@@ -71,6 +77,7 @@ impl<V: Clone> Decree<V> {
         self.attempt.as_ref().map(|attempt| (attempt.ballot, &attempt.preferred_value))
     }
 
+    /// Returns whether this replica is trying to get a value chosen.
     pub fn is_proposing(&self) -> bool {
         self.attempt.is_some()
     }
@@ -103,6 +110,7 @@ impl<V: Clone> Decree<V> {
         self.attempt.as_ref().is_some_and(|attempt| *ballot < attempt.ballot)
     }
 
+    /// Starts to propose `preferred_value`, which an accepted value may replace.
     pub fn propose(&mut self, preferred_value: V, steps: &mut Vec<Step<V>>) {
         let owner =
             if self.mistake == Some(Mistake::SameBallot) { ReplicaId(0) } else { self.group.id };
@@ -118,6 +126,7 @@ impl<V: Clone> Decree<V> {
         self.broadcast(Synod::Prepare { ballot }, steps);
     }
 
+    /// Repeats the proposal with a higher ballot.
     pub fn retry(&mut self, steps: &mut Vec<Step<V>>) {
         if let Some(attempt) = self.attempt.take() {
             self.propose(attempt.preferred_value, steps);
@@ -140,6 +149,7 @@ impl<V: Clone> Decree<V> {
         steps.push(Step::Send(self.group.others().difference(attempt.answers), message));
     }
 
+    /// Handles a message, and appends its effects to `steps`.
     pub fn on_message(&mut self, from: ReplicaId, message: Synod<V>, steps: &mut Vec<Step<V>>) {
         let promised = self.acceptor.promised;
         let answer = match message {

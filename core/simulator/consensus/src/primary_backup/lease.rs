@@ -10,7 +10,6 @@ use switchyard_base::clock::Duration;
 
 /// A server's lease, tracked by ping numbers, which only grow.
 #[derive(Clone, Debug, Hash)]
-#[doc(hidden)]
 pub struct Lease {
     /// The number of the last ping sent.
     pub sent_ping: u64,

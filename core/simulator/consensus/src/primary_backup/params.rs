@@ -106,7 +106,7 @@ impl Params {
 }
 
 impl ProtocolParams for Params {
-    fn check(&self) -> Result<(), (&'static str, String)> {
+    fn check(&self) -> Result<(), (&'static str, switchyard_text::Message)> {
         Ok(())
     }
 

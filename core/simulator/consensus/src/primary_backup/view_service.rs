@@ -7,7 +7,6 @@ use switchyard_base::ids::ReplicaId;
 
 /// The volatile state of the view service.
 #[derive(Clone, Debug, Default, Hash)]
-#[doc(hidden)]
 pub struct ViewService {
     /// Whether a granted lease may still be valid.
     pub leased: bool,

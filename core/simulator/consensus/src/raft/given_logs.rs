@@ -18,7 +18,6 @@ use switchyard_text::{Message, message};
 
 /// A log, or the part of it that follows a snapshot or travels in a message.
 #[derive(Clone, Debug)]
-#[non_exhaustive]
 pub struct GivenLog {
     name: String,
     terms: Vec<Term>,
@@ -30,7 +29,6 @@ pub struct GivenLog {
 
 /// The reason that some logs cannot occur.
 #[derive(Clone, Debug)]
-#[non_exhaustive]
 pub struct ImpossibleLogs {
     /// The position of the log at fault, or of the later of two logs that contradict each other.
     pub position: usize,

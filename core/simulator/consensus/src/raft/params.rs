@@ -108,7 +108,6 @@ impl Params {
 }
 
 /// The rules that safety and progress rest on; each can be switched off to see what breaks.
-#[doc(hidden)]
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
 pub struct Rules {
     /// A vote is durable before it is given (section 5.2, figure 2).

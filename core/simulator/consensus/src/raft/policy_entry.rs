@@ -8,7 +8,7 @@ use crate::protocol_table::{SESSIONS_PARAM, SYNC_PARAM, count_param, duration_pa
 use crate::{AnyParams, Capabilities, CommonParams, ControlPlaneConfig, ProtocolParams};
 use switchyard_base::clock::Duration;
 use switchyard_base::policy::{Entry, Param, ParamKind, ScoreUnit, Values};
-use switchyard_text::localise;
+use switchyard_text::message;
 
 /// The maximum length of a lease, in heartbeat intervals.
 const LEASE_HEARTBEATS_MAX: u64 = 10_000;
@@ -141,7 +141,7 @@ fn build_config(values: &Values) -> ControlPlaneConfig {
 }
 
 impl ProtocolParams for Params {
-    fn check(&self) -> Result<(), (&'static str, String)> {
+    fn check(&self) -> Result<(), (&'static str, switchyard_text::Message)> {
         CommonParams {
             timeout: self.patience(),
             heartbeat: self.heartbeat,
@@ -156,7 +156,7 @@ impl ProtocolParams for Params {
         {
             return Err((
                 "lease",
-                localise!(
+                message!(
                     "expected at most {LEASE_HEARTBEATS_MAX} heartbeats, of {} each",
                     "最多为 {LEASE_HEARTBEATS_MAX} 个心跳间隔，每个 {}",
                     self.heartbeat
@@ -166,7 +166,7 @@ impl ProtocolParams for Params {
         if self.reads == Reads::Lease && self.lease >= min {
             return Err((
                 "lease",
-                localise!(
+                message!(
                     "expected less than election_timeout_min, {min}, or else two leaders may answer reads",
                     "应小于 election_timeout_min 的值 {min}，否则可能有两个领导者答复"
                 ),

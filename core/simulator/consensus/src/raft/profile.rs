@@ -2,8 +2,8 @@
 
 use super::Rules;
 use crate::profile::mistakes;
-use crate::{Invariant, MISTAKE_PARAM_KEY, Numbering, Profile};
-use switchyard_base::policy::{KeyedValues, ParamKind};
+use crate::{Invariant, Numbering, Profile};
+use switchyard_base::policy::KeyedValues;
 
 /// The human-readable description of Raft. `reasons` is empty, because each of Raft's reasons has
 /// several sentences, which the web page defines.

@@ -63,7 +63,7 @@ pub struct Params {
 }
 
 impl ProtocolParams for Params {
-    fn check(&self) -> Result<(), (&'static str, String)> {
+    fn check(&self) -> Result<(), (&'static str, switchyard_text::Message)> {
         self.common.check()
     }
 

@@ -72,7 +72,7 @@ impl Default for Params {
 }
 
 impl ProtocolParams for Params {
-    fn check(&self) -> Result<(), (&'static str, String)> {
+    fn check(&self) -> Result<(), (&'static str, switchyard_text::Message)> {
         self.common.check()
     }
 

@@ -26,7 +26,7 @@ const PROBES: [(Template, bool, ProbeField); 4] = [
     (&["startup probe", "启动探针"], true, |service| &mut service.startup),
 ];
 
-/// Returns the probes, the start-up times, the healing rules and the failure detector of `config`.
+/// Returns the probes, the start-up times, the healing rules and the failure detector of `scenario`.
 pub fn settings(scenario: &Scenario, history: &SystemHistory) -> Vec<Setting> {
     let mut settings = Vec::new();
     for (tier, spec) in history.topology.tiers.iter().enumerate() {

@@ -24,7 +24,7 @@ pub fn suspects(scenario: &Scenario) -> Vec<Suspect> {
     } else {
         (name(CauseKind::Spike), &["the fluctuation of traffic", "流量起伏不定"])
     };
-    let goals = Goal::all(&scenario);
+    let goals = Goal::all(scenario);
 
     let mut suspects = Vec::new();
     for (index, source) in scenario.workload.iter().enumerate() {

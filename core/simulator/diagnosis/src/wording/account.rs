@@ -19,7 +19,6 @@ const STEPS_MAX: usize = 3;
 
 /// The way from one cause to the symptom.
 #[derive(Clone, Debug, Default)]
-#[non_exhaustive]
 pub struct Account {
     /// A sentence that names the cause and its effect.
     pub headline: Text,

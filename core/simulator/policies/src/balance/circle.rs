@@ -9,7 +9,6 @@ use switchyard_base::ids::NodeId;
 
 /// The hash ring that a balancer builds for a set of nodes.
 #[derive(Clone, Debug)]
-#[non_exhaustive]
 pub struct RingLayout {
     ring: Ring,
     /// The ring's hash function; `None` for ketama, whose positions have 32 bits.

@@ -50,7 +50,6 @@ impl Packing {
 
     /// Describes a packing that was made by other rules: `pods` pods on nodes of this `size`, each
     /// of which has an entry of `free` left.
-    #[doc(hidden)]
     pub fn from_nodes(size: Size, free: Vec<Size>, pods: u64) -> Self {
         Self { size, nodes_max: free.len(), free, pods }
     }

@@ -5,7 +5,6 @@ use super::Role::{self, Autoscaler, Balance, Place, Queue, Retry};
 
 /// An example script that users can start from.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-#[non_exhaustive]
 pub struct Example {
     /// The example's key, which is unique within its role (the kind of policy that it implements).
     pub key: &'static str,

@@ -4,7 +4,6 @@ use super::Role::{self, Autoscaler, Balance, Place, Queue, Retry};
 
 /// An argument, a field or a function that a script can use.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-#[non_exhaustive]
 pub struct ScriptIdentifier {
     /// The name as written in a script, such as `task.work`.
     pub name: &'static str,

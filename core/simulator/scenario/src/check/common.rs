@@ -8,7 +8,7 @@ use switchyard_base::clock::{Duration, LONGEST_MICROS, Time};
 use switchyard_base::dist::Fault;
 use switchyard_base::hint::spelling_hint;
 use switchyard_base::order::CollectOrdered as _;
-use switchyard_text::{Message, localise, message, phrase};
+use switchyard_text::{Message, message, phrase};
 
 /// Maximum capacity or demand of one resource. The simulation stores amounts as 32-bit thousandths.
 pub(super) const AMOUNT_MAX: f64 = 4_000_000.0;
@@ -298,7 +298,7 @@ pub(crate) fn check_distribution(path: &str, distribution: &Distribution) -> Che
 
 /// Converts an invalid parameter (a `Fault`) of a distribution of this `kind` into a problem.
 pub(crate) fn distribution_problem((param, message): Fault, kind: &str) -> Problem {
-    Problem::new(param, Message::verbatim(message)).within(kind)
+    Problem::new(param, message).within(kind)
 }
 
 /// Checks the values of task attributes. [`LargestNodes::check`] checks whether such a task fits on
@@ -462,9 +462,9 @@ fn unknown_region(path: &str, region: &str, regions: &BTreeSet<String>) -> Probl
     let candidates: Vec<_> =
         regions.iter().map(String::as_str).take(super::LISTED_NAMES_MAX).collect();
     let listed = if candidates.is_empty() {
-        localise!("none: no node has one", "没有：所有节点都不属于任何区域")
+        message!("none: no node has one", "没有：所有节点都不属于任何区域")
     } else {
-        candidates.join(", ")
+        Message::verbatim(candidates.join(", "))
     };
     Problem::new(
         path,

@@ -6,7 +6,7 @@ use super::{CheckResult, Problem, common};
 use crate::input::CORRUPTION_UNSUPPORTED;
 use crate::{Compare, Scenario};
 use switchyard_consensus::ControlPolicy;
-use switchyard_text::{Message, message, phrase};
+use switchyard_text::{message, phrase};
 
 /// Maximum number of protocols besides the scenario's main one. At most six run side by side.
 const OTHERS_MAX: usize = 5;
@@ -43,9 +43,9 @@ pub(super) fn check(scenario: &Scenario) -> CheckResult {
             ));
         }
         for (index, step) in scenario.script.iter().enumerate() {
-            step.input.check_supported(abilities).map_err(|reason| {
-                Problem::new("", Message::verbatim(reason)).within(index).within("script")
-            })?;
+            step.input
+                .check_supported(abilities)
+                .map_err(|reason| Problem::new("", reason).within(index).within("script"))?;
         }
     }
 
@@ -84,10 +84,7 @@ fn check_lanes(scenario: &Scenario, compare: &Compare, is_replicated: bool) -> C
 
     for (index, other) in scenario.compared_protocols().iter().skip(1).enumerate() {
         let to_problem = |(param, reason)| {
-            Problem::new(param, Message::verbatim(reason))
-                .within(other.key())
-                .within(index)
-                .within("compare.with")
+            Problem::new(param, reason).within(other.key()).within(index).within("compare.with")
         };
         other.build().check().map_err(to_problem)?;
 

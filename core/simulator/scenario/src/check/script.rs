@@ -154,7 +154,7 @@ pub(super) fn check(
             // Every replicated control plane has `n1`, so this checks that there is one.
             Input::Write(_) => known_names.check_control("write", "n1"),
             Input::Read(name) => known_names.check_control("read", name),
-            Input::ReadAs { node, mode: mode } => {
+            Input::ReadAs { node, mode } => {
                 let lease = |()| check_lease(scenario, *mode);
                 known_names
                     .check_control("node", node)

@@ -90,9 +90,9 @@ pub(super) fn check(scenario: &Scenario) -> CheckResult {
     // Ordering the services by their dependencies fails if those form a cycle.
     match scenario.start_waves() {
         Ok(_) => Ok(()),
-        Err((index, message)) => Err(Problem::new("depends_on", Message::verbatim(message))
-            .within(index)
-            .within("services")),
+        Err((index, message)) => {
+            Err(Problem::new("depends_on", message).within(index).within("services"))
+        }
     }
 }
 

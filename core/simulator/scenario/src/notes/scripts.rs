@@ -15,7 +15,7 @@ pub(super) fn notes(cx: &Context, notes: &mut Vec<Note>) {
         let mut at_start = cx.scenario.script.iter().filter(|step| step.at == Time::ZERO);
         let replaces =
             |input: &Input| input.replaced_role().is_some_and(|(replaced, _)| replaced == role);
-        // `RunConfig::notes_at` leaves the steps that replace policies out of `cx.steps`, so it
+        // `Scenario::notes_at` leaves the steps that replace policies out of `cx.steps`, so it
         // never gives this note.
         if cx.steps.iter().any(|(_, input)| replaces(input))
             && at_start.any(|step| replaces(&step.input))

@@ -7,7 +7,7 @@ use crate::DEFAULT_CLASS;
 use crate::check::LISTED_NAMES_MAX;
 use switchyard_base::hint::{spelling_hint, truncate_for_message};
 use switchyard_base::yaml::{Node, Value};
-use switchyard_text::localise;
+use switchyard_text::{Message, message};
 
 /// Returns the index of the entry of `items` whose name begins `path`, and the rest of `path`. The
 /// list is at `list_path`, which ends with a dot. `path` must not begin with a valid position.
@@ -15,7 +15,7 @@ pub(super) fn find_entry<'p>(
     items: &[Node],
     list_path: &str,
     path: &'p str,
-) -> Result<(usize, &'p str), String> {
+) -> Result<(usize, &'p str), Message> {
     let segment = path.split('.').next().unwrap_or(path);
     if segment.bytes().all(|byte| byte.is_ascii_digit()) {
         return Err(describe_wrong_index(segment, items.len()));
@@ -31,7 +31,7 @@ pub(super) fn find_entry<'p>(
     let namesakes = entries.iter().filter(|entry| entry.name == found.name);
     let positions: Vec<_> = namesakes.map(|entry| entry.index.to_string()).collect();
     if positions.len() > 1 {
-        return Err(localise!(
+        return Err(message!(
             "{} entries are called {:?}: write one of their positions instead ({})",
             "有 {} 项都叫“{}”：请改写其中一项的位置（{}）",
             positions.len(),
@@ -93,13 +93,13 @@ fn describe_unknown_name(
     entries: &[NamedEntry],
     items: &[Node],
     list_path: &str,
-) -> String {
+) -> Message {
     let quoted = truncate_for_message(name);
     if list_path == "nodes."
         && let Some(index) = find_node_group(items, name)
     {
         let group = text_at(&items[index], "name").unwrap_or_else(|| index.to_string());
-        return localise!(
+        return message!(
             "{quoted:?} is one of several nodes in one entry: write nodes.{group} to change them \
              all, or give it an entry of its own",
             "“{quoted}”与其他节点同属一项：写 nodes.{group} 可以一起修改，也可以为它单独写一项"
@@ -111,7 +111,7 @@ fn describe_unknown_name(
 
     let names: Vec<_> = entries.iter().map(|entry| truncate_for_message(&entry.name)).collect();
     let hint = spelling_hint(name, &names.iter().map(String::as_str).collect::<Vec<_>>());
-    localise!(
+    message!(
         "no entry is called {quoted:?}{hint}: expected {}, or a position below {}",
         "没有名为“{quoted}”的项{hint}：应为 {}，或小于 {} 的位置",
         join_limited(&names),
@@ -119,8 +119,8 @@ fn describe_unknown_name(
     )
 }
 
-fn describe_wrong_index(segment: &str, count: usize) -> String {
-    localise!(
+fn describe_wrong_index(segment: &str, count: usize) -> Message {
+    message!(
         "{:?} is not an index in a list of {count}: indexes start at 0",
         "“{}”不是长度为 {count} 的列表中的位置：位置从 0 开始",
         truncate_for_message(segment)

@@ -8,7 +8,7 @@ use crate::{Input, NodeSpec, Scenario};
 use std::collections::BTreeMap;
 use std::ops::{Range, RangeInclusive};
 use switchyard_base::clock::Time;
-use switchyard_text::localise;
+use switchyard_text::{Message, message};
 
 impl Scenario {
     /// Rewrites the names of workers in the script for an override that sets `path` to `value`.
@@ -18,7 +18,7 @@ impl Scenario {
     /// # Errors
     /// Returns an error if the script strikes more replicas at once than the group will have.
     #[doc(hidden)]
-    pub fn retarget_script(&mut self, path: &str, value: &str) -> Result<(), String> {
+    pub fn retarget_script(&mut self, path: &str, value: &str) -> Result<(), Message> {
         let Some(group) = self.group_counted_at(path) else { return Ok(()) };
         let Ok(count @ 1..) = value.parse::<u16>() else { return Ok(()) };
         if count == self.nodes[group].count || self.script.is_empty() {
@@ -46,7 +46,7 @@ impl Scenario {
 
         let periods = self.fault_periods(&old_members, &worker_named);
         let targets = assign_replicas(&periods, &new_members).ok_or_else(|| {
-            localise!(
+            message!(
                 "the faults need more than {count} replicas, because they overlap in time",
                 "这些故障在时间上重叠，{count} 个副本不够分配"
             )

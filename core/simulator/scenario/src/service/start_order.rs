@@ -3,7 +3,7 @@
 use crate::Scenario;
 use std::collections::BTreeMap;
 use switchyard_base::order::CollectOrdered as _;
-use switchyard_text::localise;
+use switchyard_text::{Message, message};
 
 impl Scenario {
     /// Returns the start wave of each service: 0 if it has no dependencies, and otherwise one more
@@ -12,7 +12,7 @@ impl Scenario {
     /// # Errors
     /// Returns an error if the dependencies form a cycle. The error holds the index of a service on
     /// the cycle, and a message that lists the cycle.
-    pub fn start_waves(&self) -> Result<Vec<u16>, (usize, String)> {
+    pub fn start_waves(&self) -> Result<Vec<u16>, (usize, Message)> {
         let index_by_name: BTreeMap<_, _> = self
             .services
             .iter()
@@ -65,7 +65,7 @@ impl Scenario {
         let cycle_text = names.collect::<Vec<_>>().join(" → ");
         Err((
             cycle[0],
-            localise!("services wait for each other: {cycle_text}", "服务互相等待：{cycle_text}"),
+            message!("services wait for each other: {cycle_text}", "服务互相等待：{cycle_text}"),
         ))
     }
 }

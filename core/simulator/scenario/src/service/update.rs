@@ -5,7 +5,7 @@ use serde::de::{self, Deserialize, Deserializer, Visitor};
 use serde::ser::{Serialize, Serializer};
 use std::collections::BTreeMap;
 use std::fmt;
-use switchyard_text::{localise, message, phrase};
+use switchyard_text::{message, phrase};
 
 /// Number of containers, or a percentage of a service's replicas.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
@@ -172,14 +172,14 @@ impl Visitor<'_> for PortionVisitor {
         let max = self.max_percent;
         let error = || {
             E::custom(if max == PERCENT_MAX {
-                localise!(
+                message!(
                     "{text:?} is not a valid change: expected a number, or at most {PERCENT_MAX}% \
                      up and 100% down",
                     "“{text}”不是有效的变化量：应为个数或百分比，扩容最多 {PERCENT_MAX}%，\
                      缩容最多 100%"
                 )
             } else {
-                localise!(
+                message!(
                     "{text:?} is not a percentage: expected 0% to {max}%, or a number",
                     "“{text}”不是比例：应为 0% 到 {max}%，或者数"
                 )

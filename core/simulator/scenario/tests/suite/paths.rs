@@ -19,7 +19,7 @@ workload:
   - {class: mail, arrivals: {poisson: {rate: 1}}, service: 1ms}
 ";
 
-/// Applies an override both to the text of [`SHOP`], as `--set` does, and to its configuration, as
+/// Applies an override both to the text of [`SHOP`], as `--set` does, and to its scenario, as
 /// a race does.
 fn shop_with(path: &str, value: &str) -> Result<Scenario, String> {
     let from_text = Scenario::parse_with(SHOP, &[(path, value)]);

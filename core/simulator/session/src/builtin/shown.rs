@@ -192,7 +192,8 @@ pub fn best_example<F: PolicySlot>(
 }
 
 /// Returns the built-in scenario `name` and the length of its source, if it uses the policy `key`.
-/// Elastic scenarios (with autoscalers or sharded data) and those with batch jobs or added keys are
+/// Elastic scenarios (with autoscalers or sharded data) and those with batch jobs, tiers or
+/// tables of rates are
 /// excluded, because their expectations test those features and not the policies.
 fn scenario_using_policy<F: PolicySlot>(name: &str, key: &str) -> Option<(Scenario, usize)> {
     let may_have = |text: &str| text.contains(key) || F::key_in(&Scenario::default()) == key;
@@ -200,7 +201,14 @@ fn scenario_using_policy<F: PolicySlot>(name: &str, key: &str) -> Option<(Scenar
         SCENARIOS.iter().find(|(entry_name, text)| *entry_name == name && may_have(text))?;
     Some((
         scenario(name).filter(|candidate| {
-            F::key_in(candidate) == key && !candidate.is_elastic() && candidate.batch.is_none()
+            let is_service = candidate
+                .workload
+                .iter()
+                .any(|source| source.has_tier_keys() || source.rate_table().is_some());
+            F::key_in(candidate) == key
+                && !candidate.is_elastic()
+                && candidate.batch.is_none()
+                && !is_service
         })?,
         text.len(),
     ))

@@ -148,7 +148,7 @@ impl<'a> CausalHistory<'a> {
                     return Some(Chain { links, origin });
                 }
             };
-            links.push(Link { seq: event.seq, how: edge, contributing: contributing });
+            links.push(Link { seq: event.seq, how: edge, contributing });
             match self.trace.get(earlier) {
                 Some(next) if earlier < event.seq && links.len() < LINKS_MAX => event = next,
                 _ => return Some(Chain { links, origin: Origin::Forgotten }),

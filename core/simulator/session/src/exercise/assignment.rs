@@ -21,7 +21,7 @@ use switchyard_base::hint;
 use switchyard_base::packing;
 use switchyard_base::program;
 use switchyard_scenario::{Scenario, Step, override_pairs};
-use switchyard_text::{localise, phrase};
+use switchyard_text::{Message, message, phrase};
 use switchyard_trace::predicate::Predicate;
 use switchyard_world::world::World;
 
@@ -72,7 +72,7 @@ impl Assignment {
             && !program::is_small()
         {
             assignment.coding =
-                Some(CodeExerciseRules::new(role, &assignment.file, &assignment.scenario()).ok()?);
+                Some(CodeExerciseRules::new(role, &assignment.file, assignment.scenario()).ok()?);
         }
         Some(assignment)
     }
@@ -116,10 +116,10 @@ impl Assignment {
     /// # Errors
     /// Returns an error if `text` is too long, or is an unknown key, a damaged link or an invalid
     /// exercise.
-    pub fn parse(text: &str) -> Result<Self, String> {
+    pub fn parse(text: &str) -> Result<Self, Message> {
         let trimmed = text.trim();
         if text.len() > TEXT_MAX {
-            return Err(localise!(
+            return Err(message!(
                 "an exercise has at most {TEXT_MAX} bytes",
                 "练习至多 {TEXT_MAX} 字节"
             ));
@@ -133,12 +133,12 @@ impl Assignment {
         Self::parse_without_address(text)
     }
 
-    fn parse_without_address(text: &str) -> Result<Self, String> {
+    fn parse_without_address(text: &str) -> Result<Self, Message> {
         let trimmed = text.trim();
         if program::is_small() || Self::is_key(trimmed) {
             let key = hint::truncate_for_message(trimmed);
             return Self::builtin(trimmed)
-                .ok_or_else(|| localise!("there is no exercise {key:?}", "没有练习“{key}”"));
+                .ok_or_else(|| message!("there is no exercise {key:?}", "没有练习“{key}”"));
         }
         match Self::link_payload(trimmed) {
             Some(packed) => {
@@ -181,23 +181,22 @@ impl Assignment {
     ///
     /// # Errors
     /// Returns an error if `file` is invalid or exceeds a limit.
-    pub fn new(mut file: ExerciseFile) -> Result<Self, String> {
+    pub fn new(mut file: ExerciseFile) -> Result<Self, Message> {
         custom::normalize_and_check(&mut file)?;
         let exercise = file.to_rules(CUSTOM_KEY, builtin::scenarios())?;
         let scenario = &exercise.scenario;
         let coding =
-            file.write.map(|role| CodeExerciseRules::new(role, &file, &scenario)).transpose()?;
+            file.write.map(|role| CodeExerciseRules::new(role, &file, scenario)).transpose()?;
 
-        let mut world =
-            crate::start::create_world(&scenario).map_err(|problem| problem.to_string())?;
+        let mut world = crate::start::create_world(scenario).map_err(Message::from_error)?;
         for change in &file.changes {
-            change.check(&scenario)?;
+            change.check(scenario)?;
         }
         // The length of a brief's run depends on the design, so each check limits it.
         if exercise.brief.is_none() {
             check_length(&mut world)?;
         }
-        world.check_scripts().map_err(|problem| problem.to_string())?;
+        world.check_scripts().map_err(Message::from_error)?;
 
         let choices = parse_goals(&file.choices, &exercise.scenario)?;
         let level = Level::new(&file, &exercise.scenario)?;
@@ -207,7 +206,7 @@ impl Assignment {
         if assignment.choices.is_empty() || assignment.correct_choice().is_some() {
             Ok(assignment)
         } else {
-            Err(localise!(
+            Err(message!(
                 "no choice becomes true after the moment of the question",
                 "提问时刻之后没有任何选项成立"
             ))
@@ -215,11 +214,11 @@ impl Assignment {
     }
 
     /// Checks that the ending of a level can run, and that its run is bounded too.
-    fn check_ending(&self) -> Result<(), String> {
+    fn check_ending(&self) -> Result<(), Message> {
         let Some(level) = &self.level else { return Ok(()) };
         let end = self.exercise.scenario.until.unwrap_or_default();
         let scenario = level.with_repairs(self.with_rule()?.exercise.scenario, end);
-        check_length(&mut crate::start::create_world(&scenario).map_err(|it| it.to_string())?)
+        check_length(&mut crate::start::create_world(&scenario).map_err(Message::from_error)?)
     }
 
     /// Returns the turns and the ending, if this is a level.
@@ -232,9 +231,9 @@ impl Assignment {
     /// # Errors
     /// Returns an error if the overrides of the ending do not fit the scenario.
     #[doc(hidden)]
-    pub fn with_rule(&self) -> Result<Self, String> {
+    pub fn with_rule(&self) -> Result<Self, Message> {
         let sets = self.level.as_ref().map_or(&[][..], |level| &level.rule_overrides);
-        let scenario = self.scenario().with(&override_pairs(sets)).map_err(|it| it.to_string())?;
+        let scenario = self.scenario().with(&override_pairs(sets)).map_err(Message::from_error)?;
 
         let mut assignment = self.clone();
         assignment.exercise.scenario = scenario;
@@ -411,11 +410,11 @@ impl Assignment {
 }
 
 /// Runs `world` to its end, and checks that it takes at most [`STEPS_MAX`] steps.
-fn check_length(world: &mut World) -> Result<(), String> {
+fn check_length(world: &mut World) -> Result<(), Message> {
     if world.run_with_step_limit(Time::NEVER, STEPS_MAX, &mut ()) {
         return Ok(());
     }
-    Err(localise!(
+    Err(message!(
         "the run of an exercise has at most {STEPS_MAX} steps: let it end earlier",
         "练习的运行至多 {STEPS_MAX} 步：请让它早些结束"
     ))

@@ -10,7 +10,7 @@ use super::judge::TestVerdict;
 use super::seed_run::{SeedResult, SeedRun};
 use switchyard_base::program;
 use switchyard_scenario::{Bounds, Problem, Scenario};
-use switchyard_text::localise;
+use switchyard_text::{Message, message};
 
 /// The key and YAML source of every built-in design brief, from easy to hard.
 pub const BRIEFS: &[(&str, &str)] = &[
@@ -50,7 +50,7 @@ pub struct DesignBrief {
 
 impl DesignBrief {
     /// Reads the rules of a file with `changes`, and makes its goals the expectations of `start`.
-    pub(super) fn new(file: &ExerciseFile, start: &mut Scenario) -> Result<Self, String> {
+    pub(super) fn new(file: &ExerciseFile, start: &mut Scenario) -> Result<Self, Message> {
         program::never_in_small("design briefs");
         let has_script_fields =
             file.write.is_some() || !file.start.is_empty() || !file.variants.is_empty();
@@ -61,13 +61,13 @@ impl DesignBrief {
             || file.tests.is_empty()
             || !file.tests.iter().all(is_plain)
         {
-            return Err(localise!(
+            return Err(message!(
                 "a design brief has changes and tests, and no keys of other kinds of exercise",
                 "设计题须有 changes 和 tests，且不能有其他类型练习的键"
             ));
         }
         if file.budget.is_some_and(|cores| !cores.is_finite() || cores <= 0.0) {
-            return Err(localise!("the budget must be above 0 cores", "预算必须大于 0 核"));
+            return Err(message!("the budget must be above 0 cores", "预算必须大于 0 核"));
         }
 
         start.expect.clear();
@@ -79,7 +79,7 @@ impl DesignBrief {
         };
         if start.expect.len() < file.tests.len() || file.changes.iter().enumerate().any(is_repeated)
         {
-            return Err(localise!(
+            return Err(message!(
                 "a design brief names each metric and each path only once",
                 "设计题中的每个指标和每条路径只能出现一次"
             ));
@@ -150,7 +150,7 @@ impl DesignBrief {
     pub fn check_budget(&self, scenario: &Scenario) -> Result<(), Problem> {
         let cores = Self::cores(scenario);
         let Some(budget) = self.budget.filter(|budget| cores > *budget) else { return Ok(()) };
-        let message = localise!(
+        let message = message!(
             "the design has {cores} cores, and the budget is {budget}",
             "设计用了 {cores} 核，而预算是 {budget} 核"
         );
@@ -160,7 +160,7 @@ impl DesignBrief {
     /// Runs `design` with one seed.
     ///
     /// # Errors
-    /// Returns the errors of [`Self::config`], [`Self::check_budget`] and [`SeedRun::advance`].
+    /// Returns the errors of [`Self::scenario`], [`Self::check_budget`] and [`SeedRun::advance`].
     pub fn check_seed(&self, design: &Design, seed: u64) -> Result<SeedResult, Problem> {
         let scenario = self.scenario(design, seed)?;
         self.check_budget(&scenario)?;

@@ -15,7 +15,7 @@ use super::turn_waits;
 use switchyard_policies::script::{Role, Script};
 use switchyard_scenario::model::{Model, PolicyKey};
 use switchyard_scenario::{Bounds, Note, Policies, Scenario};
-use switchyard_text::{localise, phrase};
+use switchyard_text::{Message, message, phrase};
 
 /// The value of a test's `reference` that selects the scenario's own policy.
 const AS_IS: &str = "as-is";
@@ -62,9 +62,9 @@ impl CodeExerciseRules {
         role: Role,
         file: &ExerciseFile,
         scenario: &Scenario,
-    ) -> Result<Self, String> {
+    ) -> Result<Self, Message> {
         if file.has_input_fields() || file.tests.is_empty() || file.start.trim().is_empty() {
-            return Err(localise!(
+            return Err(message!(
                 "a code exercise has write, start and tests, and no goals, choices or inputs",
                 "编程练习须有 write、start 和 tests，且不能有目标、选项或输入"
             ));
@@ -72,14 +72,14 @@ impl CodeExerciseRules {
         let seeds = file.seed_count()?;
         if !scenario.has_decisions_for(role) {
             let role = role.key();
-            return Err(localise!(
+            return Err(message!(
                 "the scenario of the exercise never calls a {role} script",
                 "练习的场景不会调用 {role} 脚本"
             ));
         }
         // A guard test only catches a solution that overshoots, and earns no point on its own.
         if file.tests.iter().all(|test| test.guard) {
-            return Err(localise!(
+            return Err(message!(
                 "a code exercise needs at least one test that is not a guard",
                 "编程练习至少要有一项不是 guard 的测试"
             ));
@@ -95,10 +95,9 @@ impl CodeExerciseRules {
                 "练习要有结束时间，并以 path=value 的形式替换值"
             ))? {
                 overrides if overrides.is_empty() => scenario.clone(),
-                overrides => scenario
-                    .clone()
-                    .into_overridden(&overrides)
-                    .map_err(|error| error.to_string())?,
+                overrides => {
+                    scenario.clone().into_overridden(&overrides).map_err(Message::from_error)?
+                }
             };
             let references = file
                 .tests
@@ -109,9 +108,9 @@ impl CodeExerciseRules {
         };
 
         let variants = [&[][..]].into_iter().chain(file.variants.iter().map(Vec::as_slice));
-        let variants: Vec<_> = variants.map(variant).collect::<Result<_, String>>()?;
+        let variants: Vec<_> = variants.map(variant).collect::<Result<_, Message>>()?;
         if variants.len() > seeds as usize {
-            return Err(localise!(
+            return Err(message!(
                 "a code exercise needs more seeds than variants, so that each is run",
                 "编程练习的种子数必须多于 variants 的数量，才能每种都运行到"
             ));
@@ -210,7 +209,7 @@ impl CodeExerciseRules {
 }
 
 /// Checks a test, and returns the scenario under its reference policy if it has one.
-fn check_test(test: &Test, role: Role, scenario: &Scenario) -> Result<Option<Scenario>, String> {
+fn check_test(test: &Test, role: Role, scenario: &Scenario) -> Result<Option<Scenario>, Message> {
     let Test { metric, reference, .. } = test;
     test.checked_bounds()?;
     if metric != turn_waits::METRIC {
@@ -229,7 +228,7 @@ fn check_test(test: &Test, role: Role, scenario: &Scenario) -> Result<Option<Sce
     }
     let policy = policy.to_string();
     let overrides: Vec<_> = paths.iter().map(|path| (path.as_str(), policy.as_str())).collect();
-    scenario.clone().into_overridden(&overrides).map(Some).map_err(|error| error.to_string())
+    scenario.clone().into_overridden(&overrides).map(Some).map_err(Message::from_error)
 }
 
 /// Returns the indices of the sources whose own policy for `role` the exercise replaces.

@@ -12,7 +12,7 @@ use switchyard_base::clock::Time;
 use switchyard_base::hint::truncate_for_message;
 use switchyard_base::program;
 use switchyard_scenario::{Step, from_text};
-use switchyard_text::{localise, phrase};
+use switchyard_text::{message, phrase};
 use switchyard_world::world::World;
 use xxhash_rust::xxh64::xxh64;
 
@@ -77,12 +77,12 @@ pub enum CodeError {
 impl fmt::Display for CodeError {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         match self {
-            Self::NoCode(text) => f.write_str(&localise!(
+            Self::NoCode(text) => f.write_str(&message!(
                 "{text:?} is not a completion code: expected {CODE_PREFIX}.EXERCISE.CONTENT",
                 "“{text}”不是完成码：应为 {CODE_PREFIX}.练习名.内容"
             )),
             Self::Unknown(key) => {
-                f.write_str(&localise!("there is no exercise {key:?}", "没有练习“{key}”"))
+                f.write_str(&message!("there is no exercise {key:?}", "没有练习“{key}”"))
             }
             Self::Changed => f.write_str(
                 phrase!(
@@ -91,7 +91,7 @@ impl fmt::Display for CodeError {
                 )
                 .localised(),
             ),
-            Self::Foul(violation) => f.write_str(&localise!(
+            Self::Foul(violation) => f.write_str(&message!(
                 "the code's inputs do not count: {violation}",
                 "完成码中的操作不算数：{violation}"
             )),
@@ -165,7 +165,6 @@ pub fn design_in_code(code: &str) -> Option<Design> {
 }
 
 /// Returns an intact `code` as it would be without its student ID.
-#[doc(hidden)]
 pub fn without_student(code: &str) -> Option<String> {
     let Content { fingerprint, json, .. } = unpack(code)?;
     Some(pack(exercise_name_in_code(code)?, u32::from_le_bytes(fingerprint).into(), None, &json))

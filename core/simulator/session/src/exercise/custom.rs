@@ -3,7 +3,7 @@
 use super::file::{ALLOWED_INPUTS, ExerciseFile};
 use serde_json::Value;
 use switchyard_base::hint;
-use switchyard_text::localise;
+use switchyard_text::{Message, message};
 use xxhash_rust::xxh64::xxh64;
 
 /// The key of every teacher's exercise.
@@ -12,7 +12,7 @@ pub(super) const CUSTOM_KEY: &str = "own";
 const PARTS_MAX: usize = 32;
 
 /// Gives the numbers in `file` one spelling, and checks its size and its combination of keys.
-pub(super) fn normalize_and_check(file: &mut ExerciseFile) -> Result<(), String> {
+pub(super) fn normalize_and_check(file: &mut ExerciseFile) -> Result<(), Message> {
     normalize_integers(&mut file.scenario);
     for change in &mut file.changes {
         for choice in &mut change.choices {
@@ -27,32 +27,32 @@ pub(super) fn normalize_and_check(file: &mut ExerciseFile) -> Result<(), String>
     Ok(())
 }
 
-fn check_limits(file: &ExerciseFile) -> Result<(), String> {
+fn check_limits(file: &ExerciseFile) -> Result<(), Message> {
     let goal_count = file.goals().count();
     let choice_count = file.choices.len();
     let override_count = file.set.len();
     let counts = [goal_count, choice_count, file.hints.len(), override_count, file.inputs_max];
     if counts.iter().any(|count| *count > PARTS_MAX) {
-        return Err(localise!(
+        return Err(message!(
             "an exercise has at most {PARTS_MAX} goals, choices, hints, replaced values and \
              inputs",
             "练习的目标、选项、提示、替换值和操作次数均不能超过 {PARTS_MAX}"
         ));
     }
     if file.wait.len().max(file.ending.set.len()).max(file.ending.repairs.len()) > PARTS_MAX {
-        return Err(localise!(
+        return Err(message!(
             "wait, ending.set and ending.do have at most {PARTS_MAX} items each",
             "wait、ending.set 和 ending.do 均不能超过 {PARTS_MAX} 项"
         ));
     }
     if file.changes.len() > PARTS_MAX {
-        return Err(localise!(
+        return Err(message!(
             "a design brief has at most {PARTS_MAX} changes",
             "一道设计题最多有 {PARTS_MAX} 项可修改的设置"
         ));
     }
     if file.tests.len() > PARTS_MAX {
-        return Err(localise!(
+        return Err(message!(
             "an exercise has at most {PARTS_MAX} tests",
             "一个练习最多有 {PARTS_MAX} 项测试"
         ));
@@ -61,7 +61,7 @@ fn check_limits(file: &ExerciseFile) -> Result<(), String> {
 }
 
 /// Checks that the keys of `file` fit an exercise with inputs, a code exercise or a prediction.
-fn check_kind(file: &ExerciseFile) -> Result<(), String> {
+fn check_kind(file: &ExerciseFile) -> Result<(), Message> {
     // Only a code exercise has tests, a starter script (`start`), seeds and scenario variants.
     if file.write.is_none()
         && (!file.tests.is_empty()
@@ -69,7 +69,7 @@ fn check_kind(file: &ExerciseFile) -> Result<(), String> {
             || file.seeds > 0
             || !file.variants.is_empty())
     {
-        return Err(localise!(
+        return Err(message!(
             "start, seeds and tests need write: queue, balance, place, retry or autoscaler",
             "start、seeds 和 tests 需要 write：queue、balance、place、retry 或 autoscaler"
         ));
@@ -79,7 +79,7 @@ fn check_kind(file: &ExerciseFile) -> Result<(), String> {
     if let Some(name) = file.may.iter().find(|name| !ALLOWED_INPUTS.contains(&name.as_str())) {
         let name = hint::truncate_for_message(name);
         let allowed = ALLOWED_INPUTS.join(", ");
-        return Err(localise!(
+        return Err(message!(
             "may names {name:?}: expected {allowed}",
             "may 中有“{name}”：可用的有 {allowed}"
         ));
@@ -90,7 +90,7 @@ fn check_kind(file: &ExerciseFile) -> Result<(), String> {
     let is_exercise =
         goal_count > 0 && choice_count == 0 && !file.may.is_empty() && file.inputs_max > 0;
     if !is_exercise && file.write.is_none() && (goal_count > 0 || choice_count < 2) {
-        return Err(localise!(
+        return Err(message!(
             "expected a goal with may and inputs_max, or 2 or more choices and no goal",
             "应有目标以及 may 和 inputs_max；或者有至少 2 个选项而没有目标"
         ));
@@ -100,7 +100,7 @@ fn check_kind(file: &ExerciseFile) -> Result<(), String> {
 
 /// Returns the name of a teacher's exercise. Only the rules are hashed, so that rewording the
 /// exercise does not change its name.
-pub(super) fn name(file: &ExerciseFile) -> Result<String, String> {
+pub(super) fn name(file: &ExerciseFile) -> Result<String, Message> {
     let conditions = [&file.reach, &file.never, &file.end]
         .map(|goals| goals.iter().map(|goal| &goal.when).collect::<Vec<_>>());
     let mut rules =

@@ -5,7 +5,7 @@ use serde_json::{Map, Value};
 use switchyard_base::hint::truncate_for_message;
 use switchyard_base::quantity;
 use switchyard_scenario::{Bounds, Problem, Scenario, ScenarioError, is_default};
-use switchyard_text::localise;
+use switchyard_text::{Message, message};
 
 /// The sections of a scenario that a design may change. The others hold the faults, the seed and
 /// the length of the run.
@@ -63,7 +63,7 @@ impl Design {
             let message = match allowed.iter().find(|change| change.path == path) {
                 Some(change) if change.allows(value) => continue,
                 Some(change) => change.refusal(value),
-                None => localise!("the brief does not allow this change", "设计题不允许修改这一项"),
+                None => message!("the brief does not allow this change", "设计题不允许修改这一项"),
             };
             return Err(Problem { path: truncate_for_message(path), message });
         }
@@ -79,19 +79,19 @@ impl Design {
             .into_overridden(&overrides)
             .map_err(|ScenarioError { path, message, .. }| Problem { path, message })?;
         scenario.script = script;
-        keep_faults_on_their_replicas(&start, &mut scenario)?;
+        keep_faults_on_their_replicas(start, &mut scenario)?;
         scenario.check()?;
         Ok(scenario)
     }
 }
 
 impl TryFrom<Value> for Design {
-    type Error = String;
+    type Error = Message;
 
     fn try_from(value: Value) -> Result<Self, Self::Error> {
         match value {
             Value::Object(changes) => Ok(Self(changes)),
-            _ => Err(localise!("expected a map from paths to values", "应为从路径到值的映射")),
+            _ => Err(message!("expected a map from paths to values", "应为从路径到值的映射")),
         }
     }
 }
@@ -112,16 +112,16 @@ impl AllowedChange {
     }
 
     /// Checks that the change names a setting of `start`, and offers a value that fits it.
-    pub(super) fn check(&self, start: &Scenario) -> Result<(), String> {
+    pub(super) fn check(&self, start: &Scenario) -> Result<(), Message> {
         let path = truncate_for_message(&self.path);
         if !self.path.split_once('.').is_some_and(|(section, _)| SECTIONS.contains(&section)) {
             let sections = SECTIONS.join(", ");
-            return Err(localise!(
+            return Err(message!(
                 "a design cannot change {path:?}: expected a path under {sections}",
                 "设计不能修改“{path}”：路径应位于 {sections} 之下"
             ));
         }
-        let mut error = localise!(
+        let mut error = message!(
             "the change of {path:?} needs a range such as 1..8, or 1 to {CHOICES_MAX} choices",
             "对“{path}”的修改需要 1..8 这样的 range，或 1 到 {CHOICES_MAX} 个 choices"
         );
@@ -133,7 +133,7 @@ impl AllowedChange {
         for value in ends.chain(self.choices.iter().cloned()) {
             match start.clone().into_overridden(&[(&self.path, &value.to_string())]) {
                 Ok(_) => return Ok(()),
-                Err(refusal) => error = refusal.to_string(),
+                Err(refusal) => error = Message::from_error(refusal),
             }
         }
         Err(error)
@@ -146,21 +146,24 @@ impl AllowedChange {
     }
 
     /// Returns the message for a `value` that is not allowed.
-    fn refusal(&self, value: &Value) -> String {
+    fn refusal(&self, value: &Value) -> Message {
         let range = self.ends().map(|(min, max)| {
             if self.whole {
-                localise!("a whole number from {min} to {max}", "{min} 到 {max} 的整数")
+                message!("a whole number from {min} to {max}", "{min} 到 {max} 的整数")
             } else {
-                localise!("{min} to {max}", "{min} 到 {max}")
+                message!("{min} to {max}", "{min} 到 {max}")
             }
         });
         let quote = |value: &Value| truncate_for_message(&value.to_string());
-        let expected: Vec<_> = range.into_iter().chain(self.choices.iter().map(quote)).collect();
-        localise!(
+        let expected = Message::from_fn(|| {
+            let range = range.iter().map(Message::to_string);
+            range.chain(self.choices.iter().map(quote)).collect::<Vec<_>>().join(", ")
+        });
+        message!(
             "the brief does not allow {}: expected {}",
             "设计题不允许 {}：应为 {}",
             quote(value),
-            expected.join(", ")
+            expected
         )
     }
 }
@@ -183,7 +186,7 @@ fn keep_faults_on_their_replicas(start: &Scenario, design: &mut Scenario) -> Res
         else {
             return Err(Problem {
                 path: format!("nodes.{}.count", old.group),
-                message: localise!(
+                message: message!(
                     "the design must keep {name}, which a fault of the brief hits",
                     "设计必须保留 {name}：题目中的故障发生在它身上"
                 ),

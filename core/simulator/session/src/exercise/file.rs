@@ -10,7 +10,7 @@ use switchyard_base::hint;
 use switchyard_policies::script::Role;
 use switchyard_scenario::is_default;
 use switchyard_scenario::{Bounds, from_text};
-use switchyard_text::{localise, phrase};
+use switchyard_text::{Message, message, phrase};
 
 /// The number of seeds for an exercise that does not specify one.
 const DEFAULT_SEEDS: u32 = 5;
@@ -161,13 +161,13 @@ impl Test {
     }
 
     /// Returns the test's bounds, unless they are missing, infinite or in the wrong order.
-    pub(super) fn checked_bounds(&self) -> Result<Bounds, String> {
+    pub(super) fn checked_bounds(&self) -> Result<Bounds, Message> {
         let Self { metric, min, max, .. } = self;
         let is_finite = min.iter().chain(max).all(|bound| bound.is_finite());
         if min.or(*max).is_none() || !is_finite || min.zip(*max).is_some_and(|(min, max)| min > max)
         {
             let metric = hint::truncate_for_message(metric);
-            return Err(localise!(
+            return Err(message!(
                 "the test of {metric:?} needs min or max, and min may not exceed max",
                 "对“{metric}”的测试需要 min 或 max，且 min 不能大于 max"
             ));
@@ -298,8 +298,8 @@ impl ExerciseFile {
     /// # Errors
     /// Returns an error if `text` cannot be parsed as an exercise file. The message includes the
     /// line.
-    pub fn parse(text: &str) -> Result<Self, String> {
-        from_text(text).map_err(|error| error.to_string())
+    pub fn parse(text: &str) -> Result<Self, Message> {
+        from_text(text).map_err(Message::from_error)
     }
 
     /// Returns the goals in the order in which they are shown and graded.
@@ -318,11 +318,11 @@ impl ExerciseFile {
     }
 
     /// Returns the number of seeds that a script or a design is run with.
-    pub(super) fn seed_count(&self) -> Result<u32, String> {
+    pub(super) fn seed_count(&self) -> Result<u32, Message> {
         match self.seeds {
             0 => Ok(DEFAULT_SEEDS),
             1..=SEEDS_MAX => Ok(self.seeds),
-            _ => Err(localise!(
+            _ => Err(message!(
                 "an exercise has at most {SEEDS_MAX} seeds",
                 "一个练习最多有 {SEEDS_MAX} 个随机种子"
             )),

@@ -11,7 +11,7 @@ use switchyard_base::clock::Time;
 use switchyard_base::interpreter::script_error;
 use switchyard_policies::script::{self, Script, ScriptError};
 use switchyard_scenario::{Bounds, Scenario};
-use switchyard_text::{message, with_bilingual_error};
+use switchyard_text::{Message, message};
 use switchyard_world::expect::{self, ExpectationResult};
 use switchyard_world::world::World;
 
@@ -181,7 +181,7 @@ impl GradingState {
 
 impl Trial {
     fn new(rules: &CodeExerciseRules, seed: u64) -> Self {
-        // The configurations for this seed: the scenario's own policy (the baseline), and each
+        // The scenarios for this seed: the scenario's own policy (the baseline), and each
         // test's reference policy, whose result scales the test's bounds.
         let variant = rules.variant(seed);
         let mut runs = Vec::<(&Scenario, Option<Measurement>)>::new();
@@ -230,9 +230,9 @@ impl Trial {
         let start_run = || {
             script::compile_and_list_params(rules.role(), &grading.script)?;
             let scenario = rules.scenario(&grading.script, self.seed);
-            with_bilingual_error(|| World::new(&scenario))
+            World::new(&scenario)
                 .map(Run::new)
-                .map_err(|problem| script_error(0, problem))
+                .map_err(|problem| script_error(0, Message::from_error(problem)))
         };
         let mut run = grading.run.take().map_or_else(start_run, Ok)?;
         let Some(Measurement { done, values }) = measure(rules, &mut run, steps)? else {

@@ -10,7 +10,7 @@ use serde::{Deserialize, Serialize};
 use serde_json::Value;
 use switchyard_base::clock::{Duration, Time};
 use switchyard_scenario::{Input, Scenario, Step, from_text, is_default};
-use switchyard_text::localise;
+use switchyard_text::{Message, message};
 use switchyard_trace::predicate::Predicate;
 
 /// The key and YAML source of every level of the game "Can you break Raft?", in order.
@@ -36,7 +36,6 @@ const TEXT_LENGTH_MAX: usize = 500;
 /// The part of an exercise file that says what a level shows once it is solved.
 #[derive(Clone, Debug, Default, PartialEq, Serialize, Deserialize)]
 #[serde(default, deny_unknown_fields)]
-#[non_exhaustive]
 pub struct Ending {
     /// The overrides that switch the rule on, each as `path=value`. The player's moves are replayed
     /// with them.
@@ -52,7 +51,6 @@ pub struct Ending {
 
 /// The checked rules of a level's turns and of its ending.
 #[derive(Clone, Debug)]
-#[non_exhaustive]
 pub struct Level {
     /// The number of moves of a good solution.
     pub par: usize,
@@ -68,10 +66,10 @@ pub struct Level {
 
 impl Level {
     /// Returns the level that `file` describes in `scenario`, or `None` if the file has no par.
-    pub(super) fn new(file: &ExerciseFile, scenario: &Scenario) -> Result<Option<Self>, String> {
+    pub(super) fn new(file: &ExerciseFile, scenario: &Scenario) -> Result<Option<Self>, Message> {
         if file.par == 0 {
             if file.turn.is_some() || !file.wait.is_empty() || !is_default(&file.ending) {
-                return Err(localise!(
+                return Err(message!(
                     "turn, wait and ending need par",
                     "turn、wait 和 ending 需要 par"
                 ));
@@ -83,7 +81,7 @@ impl Level {
         check_texts(file)?;
         let turn = file.turn.unwrap_or(DEFAULT_TURN);
         if !(TURN_MIN..=TURN_MAX).contains(&turn) {
-            return Err(localise!(
+            return Err(message!(
                 "a turn lasts from {TURN_MIN} to {TURN_MAX}",
                 "一个回合的时长应在 {TURN_MIN} 到 {TURN_MAX} 之间"
             ));
@@ -93,7 +91,7 @@ impl Level {
         for set in &file.ending.set {
             let (path, value) = set.split_once('=').unwrap_or_default();
             if !path.starts_with("control.") {
-                return Err(localise!(
+                return Err(message!(
                     "ending.set changes only the protocol: expected control.PATH=VALUE",
                     "ending.set 只能修改协议：应为 control.路径=值"
                 ));
@@ -110,7 +108,7 @@ impl Level {
         }))
     }
 
-    /// Returns `config` with the repairs at time `at`, and with time for them to take effect.
+    /// Returns `scenario` with the repairs at time `at`, and with time for them to take effect.
     pub fn with_repairs(&self, mut scenario: Scenario, at: Time) -> Scenario {
         for input in &self.repairs {
             scenario.script.push(Step { at, input: input.clone() });
@@ -122,38 +120,38 @@ impl Level {
 }
 
 /// Checks that the keys of `file` fit a level.
-fn check_kind(file: &ExerciseFile, scenario: &Scenario) -> Result<(), String> {
+fn check_kind(file: &ExerciseFile, scenario: &Scenario) -> Result<(), Message> {
     let has_other_goals = !file.end.is_empty() || !file.tests.is_empty();
     if file.reach.is_empty() || has_other_goals || file.par > file.inputs_max {
-        return Err(localise!(
+        return Err(message!(
             "a level has goals under reach and none under end, and its par is at most inputs_max",
             "关卡的目标应写在 reach 下而不是 end 下，且 par 不能大于 inputs_max"
         ));
     }
     let has_time = scenario.until.is_some_and(|until| file.at < until);
     if !scenario.is_replicated() || scenario.compare.is_some() || !has_time {
-        return Err(localise!(
+        return Err(message!(
             "a level needs control nodes under one protocol, and opens before its run ends",
             "关卡需要运行同一种协议的控制节点，且必须在运行结束之前开始"
         ));
     }
     // A level has only the picture, where no single click removes a node or sets a policy.
     if let Some(name) = file.may.iter().find(|it| *it == "remove_node" || it.starts_with("set_")) {
-        return Err(localise!("a level cannot allow {name}", "关卡不能允许 {name}"));
+        return Err(message!("a level cannot allow {name}", "关卡不能允许 {name}"));
     }
     if !file.ending.set.is_empty() && !file.ending.repairs.is_empty() {
-        return Err(localise!("an ending has either set or do", "ending 只能有 set 和 do 之一"));
+        return Err(message!("an ending has either set or do", "ending 只能有 set 和 do 之一"));
     }
     Ok(())
 }
 
-fn check_texts(file: &ExerciseFile) -> Result<(), String> {
+fn check_texts(file: &ExerciseFile) -> Result<(), Message> {
     let mut texts = vec![&file.title, &file.task, &file.rule, &file.ending.say];
     texts.extend(&file.hints);
     texts.extend(file.goals().map(|goal| &goal.say));
     for text in texts {
         if ["en", "zh"].iter().any(|tag| text.translate(tag).chars().count() > TEXT_LENGTH_MAX) {
-            return Err(localise!(
+            return Err(message!(
                 "a text of a level has at most {TEXT_LENGTH_MAX} characters",
                 "关卡中的每段文字至多 {TEXT_LENGTH_MAX} 个字符"
             ));
@@ -163,7 +161,7 @@ fn check_texts(file: &ExerciseFile) -> Result<(), String> {
 }
 
 /// Parses a repair, which must be an action on a node or on the network.
-fn parse_repair(repair: &Value) -> Result<Input, String> {
+fn parse_repair(repair: &Value) -> Result<Input, Message> {
     let mut step = repair.clone();
     if let Some(fields) = step.as_object_mut() {
         fields.insert("at".to_owned(), "0s".into());
@@ -176,7 +174,7 @@ fn parse_repair(repair: &Value) -> Result<Input, String> {
             && !matches!(input, Input::Submit(_))
     };
     steps.into_iter().map(|step| step.input).find(is_repair).ok_or_else(|| {
-        localise!(
+        message!(
             "ending.do takes actions on nodes and on the network, such as heal: all",
             "ending.do 只接受对节点和网络的操作，例如 heal: all"
         )

@@ -2,7 +2,7 @@
 
 use switchyard_base::clock::Time;
 use switchyard_scenario::{Problem, Scenario};
-use switchyard_text::localise;
+use switchyard_text::message;
 use switchyard_world::expect::{self, ExpectationResult};
 use switchyard_world::world::World;
 use xxhash_rust::xxh64::xxh64;
@@ -32,10 +32,10 @@ struct Measurement {
 }
 
 impl SeedRun {
-    /// Starts a configuration from [`super::DesignBrief::config`].
+    /// Starts a scenario from [`super::DesignBrief::scenario`].
     ///
     /// # Errors
-    /// Returns an error if `config` is invalid.
+    /// Returns an error if `scenario` is invalid.
     pub fn new(scenario: &Scenario) -> Result<Self, Problem> {
         Ok(Self { scenario: scenario.clone(), world: crate::start::create_world(scenario)? })
     }
@@ -49,7 +49,7 @@ impl SeedRun {
         let has_ended = self.world.run_with_step_limit(Time::NEVER, steps, &mut ());
         self.world.check_scripts()?;
         if self.world.steps() >= STEPS_MAX {
-            let message = localise!(
+            let message = message!(
                 "the run takes more than {STEPS_MAX} steps: it has too many requests or retries",
                 "运行超过了 {STEPS_MAX} 步：请求或重试太多"
             );

@@ -4,8 +4,8 @@
 use super::Report;
 use serde::Serialize;
 use serde_json::Value;
+use switchyard_scenario::Note;
 use switchyard_scenario::model::{Model, PolicyRecord};
-use switchyard_scenario::{Note, Scenario};
 use switchyard_world::progress::Progress;
 use switchyard_world::view::{ControlCounts, LayerView, View};
 
@@ -58,7 +58,7 @@ impl<'a> ReportProvenance<'a> {
         Self { version: env!("CARGO_PKG_VERSION"), source, overrides, columns: &[], policies }
     }
 
-    #[doc(hidden)]
+    /// Records the user's assignment of a table's headings to columns.
     pub fn with_columns(self, columns: &'a [(String, String)]) -> Self {
         Self { columns, ..self }
     }
@@ -112,7 +112,6 @@ impl<'a> Document<'a> {
     }
 
     /// Adds the `causes` of the missed goals, which the diagnosis has found.
-    #[doc(hidden)]
     #[must_use]
     pub fn with_causes(self, causes: &[impl Serialize]) -> Self {
         let to_value = |cause| serde_json::to_value(cause).expect("a cause is plain data");

@@ -168,7 +168,7 @@ impl TaskLifecycle {
                     number,
                     node,
                     assigned: at,
-                    reason: reason,
+                    reason,
                     score,
                     started: None,
                     requeued: None,

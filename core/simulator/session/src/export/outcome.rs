@@ -25,7 +25,7 @@ pub(super) fn text(
     let mut out = String::new();
     // Writing to a `String` cannot fail.
     if !model.title.is_empty() {
-        let _ = writeln!(out, "{}", &model.title);
+        let _ = writeln!(out, "{}", model.title);
     }
     let _ = match view.metrics.clients() {
         Some(clients) => requests::write_requests(

@@ -80,7 +80,7 @@ fn end_paragraph(out: &mut String) {
 /// Writes the scenario's summary, and those of its main settings that matter in this run.
 fn write_setup(out: &mut String, model: &Model, view: &View) -> std::fmt::Result {
     if !model.summary.is_empty() {
-        writeln!(out, "About the scenario: {}\n", &model.summary)?;
+        writeln!(out, "About the scenario: {}\n", model.summary)?;
     }
     write_settings(out, model, view)
 }

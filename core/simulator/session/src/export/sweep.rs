@@ -32,7 +32,6 @@ pub fn text(scenario: &Scenario, curves: &Curves) -> String {
 
 /// Returns [`text`], beginning with the loads at which each lane meets the scenario's goals.
 /// `passing_seeds` counts the seeds that meet them all, by load and then by lane.
-#[doc(hidden)]
 pub fn text_with_goals(scenario: &Scenario, curves: &Curves, passing_seeds: &[Vec<u32>]) -> String {
     let mut out = String::new();
     // Writing to a `String` cannot fail.

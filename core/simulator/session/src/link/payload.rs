@@ -16,7 +16,7 @@ use switchyard_base::ids::Seq;
 use switchyard_base::packing::{pack, unpack};
 use switchyard_base::program;
 use switchyard_scenario::{Policies, Scenario, Step, TEXT_LIMIT, from_text};
-use switchyard_text::{localise, phrase};
+use switchyard_text::{Message, message, phrase};
 
 /// The prefix of the current link format.
 const FORMAT: &str = "v3";
@@ -149,7 +149,7 @@ impl LinkPayload {
             (None, Some(key)) if format == FORMAT => find_builtin(key)?,
             (None, Some(key)) => v2::first_part(find_builtin(key)?),
             (None, None) => {
-                return Err(LinkError(localise!(
+                return Err(LinkError(message!(
                     "there is no scenario in the link",
                     "链接中没有场景"
                 )));
@@ -194,7 +194,7 @@ impl LinkPayload {
             let is_too_long =
                 packed.name.as_ref().is_some_and(|name| name.chars().count() > BRANCH_NAME_MAX);
             if is_too_long {
-                return Err(invalid_content(localise!(
+                return Err(invalid_content(message!(
                     "{path}.name: a branch's name has at most {BRANCH_NAME_MAX} characters",
                     "{path}.name：分支名最多 {BRANCH_NAME_MAX} 个字符"
                 )));
@@ -202,7 +202,7 @@ impl LinkPayload {
             if packed.parent.is_some() != (index > 0)
                 || packed.parent.is_some_and(|parent| parent >= index)
             {
-                return Err(invalid_content(localise!(
+                return Err(invalid_content(message!(
                     "{path}.parent: every branch but the first must fork from an earlier one",
                     "{path}.parent：除第一个以外，每个分支都应源自前面的某个分支"
                 )));
@@ -222,7 +222,7 @@ impl LinkPayload {
 
         let count = branches.len();
         if count > BRANCHES_MAX {
-            return Err(invalid_content(localise!(
+            return Err(invalid_content(message!(
                 "branches: there are {count}, and at most {BRANCHES_MAX}",
                 "branches：有 {count} 个，最多 {BRANCHES_MAX} 个"
             )));
@@ -231,19 +231,19 @@ impl LinkPayload {
         if self.branch >= count
             || compared.is_some_and(|compared| compared >= count || compared == self.branch)
         {
-            return Err(invalid_content(localise!(
+            return Err(invalid_content(message!(
                 "branch, beside: two of {count} branches were expected, counted from 0",
                 "branch、beside：应为 {count} 个分支中的两个，从 0 开始编号"
             )));
         }
-        Ok(BranchTree { branches, current: self.branch, compared: compared })
+        Ok(BranchTree { branches, current: self.branch, compared })
     }
 }
 
 fn find_builtin(key: &str) -> Result<Scenario, LinkError> {
     builtin::scenario(key).ok_or_else(|| {
         let key = hint::truncate_for_message(key);
-        LinkError(localise!(
+        LinkError(message!(
             "the link names the built-in scenario {key:?}, which this program does not have",
             "链接使用内置场景“{key}”，而本程序中没有它"
         ))
@@ -251,13 +251,13 @@ fn find_builtin(key: &str) -> Result<Scenario, LinkError> {
 }
 
 fn invalid_content(problem: impl fmt::Display) -> LinkError {
-    LinkError(localise!("the link's content is wrong: {problem}", "链接的内容有误：{problem}"))
+    LinkError(message!("the link's content is wrong: {problem}", "链接的内容有误：{problem}"))
 }
 
 pub(super) fn read(text: &str) -> Result<RunLink, LinkError> {
-    let fail = |message: String| Err(LinkError(message));
+    let fail = |message: Message| Err(LinkError(message));
     if text.len() > LINK_LIMIT {
-        return fail(localise!(
+        return fail(message!(
             "the link has more than {LINK_LIMIT} characters",
             "链接超过 {LINK_LIMIT} 个字符"
         ));
@@ -267,14 +267,14 @@ pub(super) fn read(text: &str) -> Result<RunLink, LinkError> {
     let json = match unpack(payload) {
         Ok(json) => json,
         Err(TINFLStatus::HasMoreOutput) => {
-            return fail(localise!(
+            return fail(message!(
                 "the link unpacks to more than {} MB",
                 "链接解压后超过 {} MB",
                 TEXT_LIMIT / 1_000_000
             ));
         }
         Err(_) => {
-            return fail(localise!(
+            return fail(message!(
                 "characters of the link were changed: its checksum does not match",
                 "链接有字符被改动：校验和不符"
             ));
@@ -285,7 +285,7 @@ pub(super) fn read(text: &str) -> Result<RunLink, LinkError> {
     // The small program can neither check inputs nor compare branches.
     let is_plain = matches!(&tree.branches[..], [branch] if branch.inputs.is_empty());
     if program::is_small() && !is_plain {
-        return fail(localise!("the link needs the playground", "此链接需要完整的演练场"));
+        return fail(message!("the link needs the playground", "此链接需要完整的演练场"));
     }
 
     let scenario = packed.scenario(format)?;
@@ -298,17 +298,17 @@ pub(super) fn read(text: &str) -> Result<RunLink, LinkError> {
         None => None,
         Some(Ok(hash)) => Some(hash),
         Some(Err(_)) => {
-            return fail(localise!("the link's fingerprint is not a number", "链接的指纹不是数字"));
+            return fail(message!("the link's fingerprint is not a number", "链接的指纹不是数字"));
         }
     };
     if packed.marks.len() > INTERMEDIATE_HASHES_MAX {
-        return Err(invalid_content(localise!(
+        return Err(invalid_content(message!(
             "marks: there are at most {INTERMEDIATE_HASHES_MAX}",
             "marks：最多 {INTERMEDIATE_HASHES_MAX} 个"
         )));
     }
     if packed.lane_sets.iter().any(|overrides| overrides.len() > OVERRIDES_MAX) {
-        return Err(invalid_content(localise!(
+        return Err(invalid_content(message!(
             "lane_sets: there are at most {OVERRIDES_MAX}",
             "lane_sets：最多 {OVERRIDES_MAX} 个"
         )));
@@ -318,7 +318,7 @@ pub(super) fn read(text: &str) -> Result<RunLink, LinkError> {
         .iter()
         .any(|(key, value)| key.len() > VIEW_BYTES_MAX || value.len() > VIEW_BYTES_MAX);
     if packed.view.len() > VIEW_ENTRIES_MAX || is_too_long {
-        return Err(invalid_content(localise!(
+        return Err(invalid_content(message!(
             "view: there are at most {VIEW_ENTRIES_MAX} words of {VIEW_BYTES_MAX} bytes",
             "view：最多 {VIEW_ENTRIES_MAX} 个词，每个 {VIEW_BYTES_MAX} 字节"
         )));
@@ -349,40 +349,43 @@ pub(super) fn format_of(fragment: &str) -> Option<(&'static str, &str)> {
 
 /// Returns a link's format version and its encoded payload.
 fn payload(text: &str) -> Result<(&'static str, &str), LinkError> {
-    let fail = |message: String| Err(LinkError(message));
+    let fail = |message: Message| Err(LinkError(message));
     let fragment = text.trim().rsplit('#').next().unwrap_or_default();
     let Some((version, _)) = fragment.split_once('.') else {
-        return fail(localise!(
+        return fail(message!(
             "there is no run in this link: expected #{FORMAT}. and what follows",
             "这个链接中没有运行：应以 #{FORMAT}. 开头，后面是内容"
         ));
     };
     let Some((format, rest)) = format_of(fragment) else {
         let version: String = version.chars().take(12).collect();
-        return fail(localise!(
+        return fail(message!(
             "the link is of format {version:?}, and this program reads {FORMAT_1} to {FORMAT}",
             "链接的格式是“{version}”，而本程序读取 {FORMAT_1} 到 {FORMAT}"
         ));
     };
 
     let Some((count, rest)) = rest.split_once('.') else {
-        return fail(localise!(
+        return fail(message!(
             "the link ends after {} characters, before its content",
             "链接到第 {} 个字符就结束，没有内容",
             fragment.len()
         ));
     };
     let Ok(count) = count.parse::<usize>() else {
-        return fail(format!("the link's length was expected after {format}."));
+        return fail(message!(
+            "the link's length was expected after {format}.",
+            "{format}. 之后应为链接的长度"
+        ));
     };
 
     match rest.get(..count) {
         Some(payload) => Ok((format, payload)),
-        None if rest.len() < count => fail(localise!(
+        None if rest.len() < count => fail(message!(
             "the link ends after {} of {count} characters: it was cut",
             "链接不完整：共 {count} 个字符，只有 {} 个",
             rest.len()
         )),
-        None => fail(localise!("the link contains invalid characters", "链接中有不应出现的字符")),
+        None => fail(message!("the link contains invalid characters", "链接中有不应出现的字符")),
     }
 }

@@ -5,7 +5,7 @@ use super::metric::{BetterDirection, NINES_KEY, RACE_METRICS, RaceMetric, Unit};
 use super::work::WorkCounts;
 use switchyard_base::hint::spelling_hint;
 use switchyard_scenario::Scenario;
-use switchyard_text::localise;
+use switchyard_text::{Message, message};
 use switchyard_trace::predicate::canonical_metric_key;
 use switchyard_world::expect;
 use switchyard_world::view::View;
@@ -22,7 +22,6 @@ const STATISTICS: [&str; 12] = [
 
 /// A metric by which settings are compared.
 #[derive(Clone)]
-#[non_exhaustive]
 pub enum ComparedMetric {
     /// One of the standard metrics of `switchyard race`.
     Standard(&'static RaceMetric),
@@ -56,7 +55,7 @@ impl ComparedMetric {
     ///
     /// # Errors
     /// Returns an error unless it is a standard metric or one that `scenario` provides.
-    pub fn parse(name: &str, scenario: &Scenario) -> Result<Self, String> {
+    pub fn parse(name: &str, scenario: &Scenario) -> Result<Self, Message> {
         let metric = Self::from_key(name);
         match (&metric, scenario.check_metric_name(&canonical_metric_key(name))) {
             (Self::Standard(_), _) | (_, Ok(())) => Ok(metric),
@@ -64,7 +63,7 @@ impl ComparedMetric {
             _ => {
                 let keys: Vec<_> = RACE_METRICS.iter().map(RaceMetric::display_key).collect();
                 let hint = spelling_hint(name, &keys);
-                Err(localise!(
+                Err(message!(
                     "there is no metric {name:?}{hint}: expected some of {}, or one that \
                      `switchyard list metric` shows",
                     "没有指标“{name}”{hint}：应从 {} 中选择，或查看 `switchyard list metric`",
@@ -75,7 +74,7 @@ impl ComparedMetric {
     }
 
     /// Returns the key that is stored with a sweep in the database. A standard metric uses its
-    /// originally released name, so that both of its spellings identify the same sweep.
+    /// stored name, so that both of its spellings identify the same sweep.
     pub fn key(&self) -> &str {
         match self {
             Self::Standard(definition) => definition.key,

@@ -60,7 +60,7 @@ pub enum BetterDirection {
 /// The key of the nines of availability, which the best runs lack: those without an outage.
 pub(super) const NINES_KEY: &str = "availability_nines";
 
-/// Obscure keys that are kept for compatibility, each with a clearer alias that a sweep's plan also
+/// Obscure keys that stored plans and databases have, each with a clearer alias that a sweep's plan also
 /// accepts.
 const ALIASES: [(&str, &str); 4] = [
     ("missed", "missed_deadlines"),

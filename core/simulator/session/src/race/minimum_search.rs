@@ -16,7 +16,7 @@ use serde::{Deserialize, Serialize};
 use std::collections::BTreeMap;
 use switchyard_base::clock::Time;
 use switchyard_scenario::Scenario;
-use switchyard_text::localise;
+use switchyard_text::{Message, message};
 use switchyard_world::expect;
 use switchyard_world::world::World;
 
@@ -48,14 +48,13 @@ pub struct MinimumSearchTrial {
 
 /// The result of a [`MinimumSearchTrial`].
 #[derive(Clone, Debug, PartialEq, Serialize, Deserialize)]
-#[non_exhaustive]
 pub enum MinimumSearchOutcome {
     /// Whether the run met the expectations, and its metric if that is finite.
     Ran(bool, Option<f64>),
     /// The value makes the scenario invalid, for the given reason.
-    Invalid(String),
+    Invalid(Message),
     /// The run failed, for the given reason.
-    Failed(String),
+    Failed(Message),
 }
 
 impl MinimumSearchPlan {
@@ -71,21 +70,21 @@ impl MinimumSearchPlan {
                 scenario.seed = scenario.seed.wrapping_add(trial.seed.into());
                 self.measure(&scenario).unwrap_or_else(MinimumSearchOutcome::Failed)
             }
-            Err(error) => MinimumSearchOutcome::Invalid(error.to_string()),
+            Err(error) => MinimumSearchOutcome::Invalid(Message::from_error(error)),
         }
     }
 
-    fn measure(&self, scenario: &Scenario) -> Result<MinimumSearchOutcome, String> {
-        let mut world = World::new(scenario).map_err(|problem| problem.to_string())?;
+    fn measure(&self, scenario: &Scenario) -> Result<MinimumSearchOutcome, Message> {
+        let mut world = World::new(scenario).map_err(Message::from_error)?;
         if !world.run_with_step_limit(Time::NEVER, STEPS_MAX, &mut ()) {
-            return Err(localise!(
+            return Err(message!(
                 "a run of the search has at most {STEPS_MAX} steps: let it end earlier",
                 "搜索中的每次运行最多 {STEPS_MAX} 步：请让它早些结束"
             ));
         }
-        world.check_scripts().map_err(|problem| problem.to_string())?;
+        world.check_scripts().map_err(Message::from_error)?;
         let view = world.view();
-        let expectations = expect::check_expectations(&scenario, &view, &world);
+        let expectations = expect::check_expectations(scenario, &view, &world);
         let is_met = expectations.iter().all(expect::ExpectationResult::is_met)
             && unexpected_violation(&world, &expectations).is_none();
         Ok(MinimumSearchOutcome::Ran(
@@ -183,7 +182,7 @@ impl MinimumSearch {
         &mut self,
         trial: MinimumSearchTrial,
         outcome: MinimumSearchOutcome,
-    ) -> Result<(), String> {
+    ) -> Result<(), Message> {
         self.buffered.insert(trial, outcome);
         while let Some((MinimumSearchTrial { value, .. }, outcome)) =
             self.next().and_then(|needed| self.buffered.remove_entry(&needed))

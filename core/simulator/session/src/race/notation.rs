@@ -8,7 +8,7 @@ use super::setting::{LANE_COUNT_RANGE, Setting};
 use serde_json::Value;
 use switchyard_consensus::ControlPolicy;
 use switchyard_scenario::{Policies, Scenario};
-use switchyard_text::localise;
+use switchyard_text::{Message, message};
 
 /// The maximum number of values that a range expands to, which is more than any race or sweep
 /// accepts.
@@ -47,9 +47,9 @@ pub struct Axis {
 ///
 /// # Errors
 /// Returns an error if the path or a value is missing. The message describes the expected form.
-pub fn parse_axis(text: &str) -> Result<Axis, String> {
+pub fn parse_axis(text: &str) -> Result<Axis, Message> {
     let syntax_error = || {
-        localise!(
+        message!(
             "expected a path and its values, such as queue=fcfs,sjf",
             "应为路径及其取值，如 queue=fcfs,sjf"
         )
@@ -79,7 +79,7 @@ pub fn expand_range(text: &str) -> Option<Vec<String>> {
 ///
 /// # Errors
 /// Returns an error if there are more combinations than a race can have lanes.
-pub fn combine_axes(axes: &[Axis]) -> Result<Vec<Setting>, String> {
+pub fn combine_axes(axes: &[Axis]) -> Result<Vec<Setting>, Message> {
     let mut combinations = vec![Vec::new()];
     for axis in axes {
         let extend = |overrides: &Vec<(String, String)>| {
@@ -90,7 +90,7 @@ pub fn combine_axes(axes: &[Axis]) -> Result<Vec<Setting>, String> {
         };
         combinations = combinations.iter().flat_map(extend).collect();
         if combinations.len() > *LANE_COUNT_RANGE.end() {
-            return Err(localise!(
+            return Err(message!(
                 "that gives more than {} lanes: leave some out, or compare them in a sweep",
                 "这样会超过 {} 条赛道：请去掉一些，或改用参数扫描来比较",
                 LANE_COUNT_RANGE.end()
@@ -105,7 +105,7 @@ pub fn combine_axes(axes: &[Axis]) -> Result<Vec<Setting>, String> {
 ///
 /// # Errors
 /// Returns an error if a path or value is missing. The message describes the expected form.
-pub fn parse_setting(text: &str) -> Result<Setting, String> {
+pub fn parse_setting(text: &str) -> Result<Setting, Message> {
     if text.trim() == AS_IS {
         return Ok(named_setting(Vec::new()));
     }
@@ -113,7 +113,7 @@ pub fn parse_setting(text: &str) -> Result<Setting, String> {
         Some((path, value)) if !path.trim().is_empty() && !value.trim().is_empty() => {
             Ok((path.trim().to_owned(), value.trim().to_owned()))
         }
-        _ => Err(localise!(
+        _ => Err(message!(
             "expected paths and values, such as queue=sjf,balance=geo, or {AS_IS}",
             "应为路径和取值，如 queue=sjf,balance=geo，或者 {AS_IS}"
         )),

@@ -14,7 +14,7 @@ use super::work::WorkCounts;
 use std::cell::LazyCell;
 use switchyard_base::clock::Time;
 use switchyard_scenario::Scenario;
-use switchyard_text::localise;
+use switchyard_text::message;
 use switchyard_trace::trace::{DecisionCandidate, Event, Fingerprint, Sink};
 use switchyard_world::expect::ExpectationResult;
 use switchyard_world::world::World;
@@ -101,7 +101,7 @@ impl SeedRun {
             None => Ok(all_finished),
             Some((lane, task)) => {
                 let name = self.runners[lane].world.task_name(task);
-                let message = localise!(
+                let message = message!(
                     "{name} is not the same task as in the other lanes, or is missing in one of \
                      them",
                     "{name} 与其他赛道中的任务不同，或者某条赛道中没有它"

@@ -8,7 +8,7 @@ use std::ops::RangeInclusive;
 use switchyard_scenario::{
     BatchJob, Input, Policies, Problem, Scenario, Source, Step, override_pairs,
 };
-use switchyard_text::{localise, phrase};
+use switchyard_text::{Message, message, phrase};
 
 /// The allowed number of lanes in a race.
 pub const LANE_COUNT_RANGE: RangeInclusive<usize> = 2..=6;
@@ -45,7 +45,7 @@ pub struct RaceError {
 }
 
 impl RaceError {
-    pub(super) fn for_race(message: impl Into<String>) -> Self {
+    pub(super) fn for_race(message: impl Into<Message>) -> Self {
         Self {
             lane: String::new(),
             problem: Problem { path: String::new(), message: message.into() },
@@ -62,7 +62,7 @@ impl fmt::Display for RaceError {
         if self.lane.is_empty() {
             self.problem.fmt(f)
         } else {
-            f.write_str(&localise!("lane {}: {}", "赛道 {}：{}", self.lane, self.problem))
+            f.write_str(&message!("lane {}: {}", "赛道 {}：{}", self.lane, self.problem))
         }
     }
 }
@@ -80,7 +80,7 @@ pub fn lanes(base: &Scenario, settings: &[Setting]) -> Result<Vec<Lane>, RaceErr
     if !LANE_COUNT_RANGE.contains(&settings.len()) {
         let min = LANE_COUNT_RANGE.start();
         let max = LANE_COUNT_RANGE.end();
-        return Err(RaceError::for_race(localise!(
+        return Err(RaceError::for_race(message!(
             "a race has {min} to {max} lanes, not {}",
             "一次竞赛有 {min} 到 {max} 条赛道，而不是 {} 条",
             settings.len()
@@ -262,7 +262,7 @@ impl Setting {
 
 /// Removes the scripted inputs and the actions of alarms that would replace a policy under
 /// comparison, except for those that a lane sets itself. Each of `lanes` is a setting with the
-/// configuration that results from it.
+/// scenario that results from it.
 pub fn remove_policy_changes(lanes: &mut [(&Setting, &mut Scenario)]) {
     let differences = REPLACEABLE.map(|Replaceable { is_equal, .. }| {
         lanes.windows(2).any(|pair| !is_equal(&pair[0].1.policies, &pair[1].1.policies))
@@ -306,7 +306,7 @@ pub(super) fn check_seeds(seeds: u32) -> Result<(), RaceError> {
     if SEED_COUNT_RANGE.contains(&seeds) {
         Ok(())
     } else {
-        Err(RaceError::for_race(localise!(
+        Err(RaceError::for_race(message!(
             "a race has {min} to {max} seeds, not {seeds}",
             "一次竞赛有 {min} 到 {max} 个种子，而不是 {seeds} 个"
         )))

@@ -16,7 +16,7 @@ use std::ops::RangeInclusive;
 use switchyard_base::clock::Time;
 use switchyard_scenario::model::Model;
 use switchyard_scenario::{Problem, Scenario};
-use switchyard_text::{localise, phrase};
+use switchyard_text::{Message, message, phrase};
 use switchyard_trace::predicate::Facts;
 use switchyard_world::world::World;
 
@@ -50,9 +50,9 @@ type Outcome = (u64, [Option<f64>; 2], WorkCounts, bool);
 /// # Errors
 /// Returns an error if `text` is malformed or the loads are invalid. The message describes what was
 /// expected.
-pub fn parse_loads(text: &str) -> Result<Vec<f64>, String> {
+pub fn parse_loads(text: &str) -> Result<Vec<f64>, Message> {
     let syntax_error = || {
-        localise!(
+        message!(
             "{:?}: expected loads such as 0.1..0.95, 0.1..0.95/10 or 0.5,0.8,0.9",
             "“{}”：应为负载，如 0.1..0.95、0.1..0.95/10 或 0.5,0.8,0.9",
             switchyard_base::hint::truncate_for_message(text)
@@ -75,9 +75,9 @@ pub fn parse_loads(text: &str) -> Result<Vec<f64>, String> {
 /// # Errors
 /// Returns an error if the loads or their count are out of range or not ascending. The message
 /// describes what was expected.
-pub fn loads_between(low: f64, high: f64, count: usize) -> Result<Vec<f64>, String> {
+pub fn loads_between(low: f64, high: f64, count: usize) -> Result<Vec<f64>, Message> {
     if low >= high || !(2..=POINTS_MAX).contains(&count) {
-        return Err(localise!(
+        return Err(message!(
             "expected a smaller load before a larger one, and 2 to {POINTS_MAX} of them",
             "较小的负载应在前，共 2 到 {POINTS_MAX} 个"
         ));
@@ -93,13 +93,13 @@ fn check_loads(rhos: Vec<f64>) -> Result<Vec<f64>, RaceError> {
     let low = LOADS.start();
     let high = LOADS.end();
     if rhos.is_empty() || rhos.len() > POINTS_MAX {
-        Err(RaceError::for_race(localise!(
+        Err(RaceError::for_race(message!(
             "a sweep has 1 to {POINTS_MAX} loads, not {}",
             "一次扫描有 1 到 {POINTS_MAX} 个负载，而不是 {} 个",
             rhos.len()
         )))
     } else if !rhos.iter().all(|rho| LOADS.contains(rho)) {
-        Err(RaceError::for_race(localise!(
+        Err(RaceError::for_race(message!(
             "loads lie between {low} and {high}, and are best below 1",
             "负载应在 {low} 到 {high} 之间，最好小于 1"
         )))
@@ -249,7 +249,7 @@ fn create_world(lanes: &[Lane], rhos: &[f64], seeds: u32, run: usize) -> Result<
         RaceError::for_lane(
             lane,
             Problem {
-                message: localise!("at load {rho}: {}", "负载为 {rho} 时：{}", problem.message),
+                message: message!("at load {rho}: {}", "负载为 {rho} 时：{}", problem.message),
                 ..problem
             },
         )

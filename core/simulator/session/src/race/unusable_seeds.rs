@@ -20,7 +20,6 @@ const MISSING_WHEN_HEALTHY: [&str; 6] = [
 
 /// The numbers of seeds under which a setting has no finite value.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Serialize)]
-#[non_exhaustive]
 pub struct UnusableSeeds {
     /// The number of seeds with an infinite value.
     pub infinite: usize,

@@ -36,7 +36,7 @@ pub(super) struct Snapshot {
 }
 
 impl Snapshot {
-    /// Creates the initial state for `config`.
+    /// Creates the initial state for `scenario`.
     pub fn start(scenario: &Scenario) -> Result<Self, Problem> {
         let world = crate::start::create_world(scenario)?;
         Ok(Self { world, fingerprint: Fingerprint::default(), is_past_step: false })

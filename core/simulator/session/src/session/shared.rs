@@ -10,7 +10,7 @@ use std::rc::Rc;
 use switchyard_base::clock::Time;
 use switchyard_base::ids::Seq;
 use switchyard_scenario::{Problem, Scenario, Step};
-use switchyard_text::localise;
+use switchyard_text::message;
 use switchyard_trace::trace::Fingerprint;
 
 /// The maximum number of intermediate hashes kept per branch.
@@ -166,7 +166,7 @@ impl Session {
     /// Returns an error if the scenario is invalid, if an input is at time 0, or if reaching `at`
     /// takes too many steps.
     pub fn with_tree(scenario: Scenario, tree: BranchTree, at: Time) -> Result<Self, Problem> {
-        Self::from_tree(scenario.into(), tree, at, OPENING_STEPS_MAX)
+        Self::from_tree(scenario, tree, at, OPENING_STEPS_MAX)
     }
 
     pub(crate) fn from_tree(
@@ -182,7 +182,7 @@ impl Session {
             .iter()
             .position(|branch| branch.inputs.iter().any(|step| step.at == Time::ZERO))
         {
-            let message = localise!(
+            let message = message!(
                 "at 0s: a user's action cannot come before the run begins",
                 "在 0s：运行开始之前不能手动操作"
             );
@@ -214,7 +214,7 @@ impl Session {
         });
 
         if !session.advance(at.min(session.until()), steps_max) {
-            let message = localise!(
+            let message = message!(
                 "{at} takes more than {} million steps to reach",
                 "{at} 需要超过 {} 百万步才能到达",
                 steps_max / 1_000_000

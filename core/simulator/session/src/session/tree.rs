@@ -9,7 +9,7 @@ use switchyard_base::clock::{Duration, Time};
 use switchyard_base::hint;
 use switchyard_base::ids::Seq;
 use switchyard_scenario::{Input, Problem, Scenario, Step};
-use switchyard_text::localise;
+use switchyard_text::{Message, message};
 
 /// The maximum number of branches in a session. The oldest that is not the root, current or
 /// compared branch is evicted first.
@@ -54,13 +54,10 @@ impl Session {
         let now = self.now();
         let mut advanced = self.snapshot.clone();
         self.branches[self.current].advance(&mut advanced, now, u64::MAX);
-        advanced
-            .world
-            .validate_input(&input)
-            .map_err(|reason| ActionRejected(hint::truncate_chars(&reason, REASON_MAX)))?;
+        advanced.world.validate_input(&input).map_err(|reason| rejection(&reason))?;
         let at = now + Duration(1);
         if at > advanced.world.end_time() {
-            return Err(ActionRejected(localise!("the run is over", "运行已经结束")));
+            return Err(ActionRejected(message!("the run is over", "运行已经结束")));
         }
         self.check_as_script_step(Step { at, input: input.clone() })?;
 
@@ -129,7 +126,7 @@ impl Session {
         let index = self.index_of(branch).ok_or_else(|| unknown_branch_error(branch))?;
         let name = name.trim();
         if name.chars().count() > BRANCH_NAME_MAX {
-            return Err(ActionRejected(localise!(
+            return Err(ActionRejected(message!(
                 "a branch's name has at most {BRANCH_NAME_MAX} characters",
                 "分支名最多 {BRANCH_NAME_MAX} 个字符"
             )));
@@ -150,7 +147,7 @@ impl Session {
     pub fn delete_branch(&mut self, branch: BranchId) -> Result<(), ActionRejected> {
         let index = self.index_of(branch).ok_or_else(|| unknown_branch_error(branch))?;
         let Some((parent, _)) = self.branches[index].parent else {
-            return Err(ActionRejected(localise!(
+            return Err(ActionRejected(message!(
                 "the first branch must stay, because all others fork from it",
                 "其他分支都源自第一个分支"
             )));
@@ -202,9 +199,7 @@ impl Session {
         let past = self.inputs().iter().filter(|earlier| earlier.at < step.at);
         let mut inputs: Vec<_> = past.cloned().collect();
         inputs.push(step);
-        self.scenario_with_inputs(&inputs)
-            .check()
-            .map_err(|problem| ActionRejected(hint::truncate_chars(&problem.message, REASON_MAX)))
+        self.scenario_with_inputs(&inputs).check().map_err(|problem| rejection(&problem.message))
     }
 
     /// Switches to the branch at `index`.
@@ -263,5 +258,10 @@ impl Session {
 }
 
 fn unknown_branch_error(branch: BranchId) -> ActionRejected {
-    ActionRejected(localise!("there is no branch {}", "没有分支 {}", branch.0))
+    ActionRejected(message!("there is no branch {}", "没有分支 {}", branch.0))
+}
+
+/// Returns the rejection for `reason`, which may quote a name of any length.
+fn rejection(reason: &Message) -> ActionRejected {
+    ActionRejected(Message::from_fn(|| hint::truncate_chars(reason, REASON_MAX)))
 }

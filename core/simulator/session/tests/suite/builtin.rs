@@ -62,7 +62,7 @@ fn every_metric_allowed_in_expectations_has_a_value() {
     for source in &mut priced.workload {
         source.deadline = Some(switchyard_base::clock::Duration::SECOND);
     }
-    let view = run_to_end(&priced.into()).view();
+    let view = run_to_end(&priced).view();
     let mut names: Vec<String> = RUN_METRICS.iter().map(|name| (*name).to_owned()).collect();
     for prefix in ["all", "classes.web"] {
         names.extend(

@@ -499,8 +499,8 @@ fn branches() -> impl Strategy<Value = BranchTree> {
                 .filter(|compared| *compared != current);
             BranchTree {
                 branches: all_fields.into_iter().enumerate().map(branch).collect(),
-                current: current,
-                compared: compared,
+                current,
+                compared,
             }
         },
     )

@@ -200,7 +200,7 @@ fn random_walk_in_any_builtin_scenario_matches_a_fresh_run() {
 fn random_walks_with_corrupted_disks_match_a_fresh_run() {
     let mut coverage = Coverage::default();
     for (seed, key) in (0..4).zip(["corrupt-disk", "corrupt-result"].into_iter().cycle()) {
-        random_walk(key, builtin(key).into(), seed, &mut coverage);
+        random_walk(key, builtin(key), seed, &mut coverage);
     }
     assert!(coverage.branches > 0);
 }
@@ -209,7 +209,7 @@ fn random_walks_with_corrupted_disks_match_a_fresh_run() {
 fn random_walks_in_the_playground_match_a_fresh_run() {
     let mut coverage = Coverage::default();
     for seed in 100..112 {
-        random_walk("playground", builtin("playground").into(), seed, &mut coverage);
+        random_walk("playground", builtin("playground"), seed, &mut coverage);
     }
     assert!(coverage.branches > 10, "{} branches, {} redone", coverage.branches, coverage.redone);
     assert!(coverage.redone > 10, "{} branches, {} redone", coverage.branches, coverage.redone);

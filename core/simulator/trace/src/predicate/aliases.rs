@@ -1,15 +1,15 @@
-//! Aliases of metrics. Each obscure key that is kept for compatibility (the released name) has a
+//! Aliases of metrics. Each obscure key that files and outputs have (the stored name) has a
 //! clearer plain name. Input may use either.
 
 /// The index of the plain name in a pair of spellings.
 const PLAIN: usize = 0;
-/// The index of the released name in a pair of spellings.
+/// The index of the stored name in a pair of spellings.
 const RELEASED: usize = 1;
 
-/// The plain and released spellings of a key's first segment.
+/// The plain and stored spellings of a key's first segment.
 const GROUPS: [[&str; 2]; 2] = [["tasks.", "tally."], ["alerts.", "alarms."]];
 
-/// The plain and released spellings of a key's last segment, each with the prefix of the keys that
+/// The plain and stored spellings of a key's last segment, each with the prefix of the keys that
 /// it applies to.
 const ENDINGS: [(&str, [&str; 2]); 13] = [
     ("", ["p99.9", "p999"]),
@@ -44,7 +44,7 @@ const COLUMNS: [(&str, &str); 12] = [
     ("availability_", "availability."),
 ];
 
-/// Returns the released key of a metric: `control.offices` for `control.leaders_elected`, and
+/// Returns the stored key of a metric: `control.offices` for `control.leaders_elected`, and
 /// `all.wait.mean` for `wait_mean`. Any other name is returned unchanged.
 pub fn canonical_metric_key(name: &str) -> String {
     // A dotted name is not a column, though it may begin with a task class such as `clients_eu`.
@@ -54,7 +54,7 @@ pub fn canonical_metric_key(name: &str) -> String {
     rename_ending(&rename_group(key.as_deref().unwrap_or(name), PLAIN, RELEASED), PLAIN, RELEASED)
 }
 
-/// Returns the display name of a released key. This reverses [`canonical_metric_key`], except that
+/// Returns the display name of a stored key. This reverses [`canonical_metric_key`], except that
 /// it never returns a column name such as `wait_mean`.
 pub fn metric_display_name(key: &str) -> String {
     rename_group(&rename_ending(key, RELEASED, PLAIN), RELEASED, PLAIN)

@@ -3,7 +3,7 @@
 use super::facts::NodeGroup;
 use super::{Condition, LEADER, Name, ParseError, Quantity};
 use switchyard_base::hint::{spelling_hint, truncate_for_message};
-use switchyard_text::{Phrase, localise, phrase};
+use switchyard_text::{Message, Phrase, message, phrase};
 
 /// The maximum number of valid names that an error message lists or picks a suggestion from.
 const SUGGESTIONS_MAX: usize = 24;
@@ -22,7 +22,7 @@ pub struct ValidNames<'a> {
 }
 
 /// Validates the name of a metric.
-pub type MetricValidator<'a> = Box<dyn Fn(&str) -> Result<(), String> + 'a>;
+pub type MetricValidator<'a> = Box<dyn Fn(&str) -> Result<(), Message> + 'a>;
 
 impl ValidNames<'_> {
     /// Adds the names of further workers and control nodes, skipping duplicates.
@@ -100,9 +100,9 @@ impl ValidNames<'_> {
         let valid_names: Vec<_> =
             valid_names.iter().map(String::as_str).take(SUGGESTIONS_MAX).collect();
         let alternatives = if valid_names.is_empty() {
-            localise!("there is none", "一个也没有")
+            message!("there is none", "一个也没有")
         } else {
-            localise!(
+            message!(
                 "expected one of {}{}",
                 "可用的有 {}{}",
                 valid_names.join(", "),
@@ -111,7 +111,7 @@ impl ValidNames<'_> {
         };
         Err(error_at(
             name,
-            localise!(
+            message!(
                 "there is no {node_kind} {:?}: {alternatives}",
                 "没有{node_kind}“{}”：{alternatives}",
                 truncate_for_message(&name.text)
@@ -130,7 +130,7 @@ impl ValidNames<'_> {
         let valid_names: Vec<_> =
             self.tasks.iter().map(String::as_str).take(SUGGESTIONS_MAX).collect();
         let suggestion = spelling_hint(&name.text, &valid_names);
-        let message = localise!(
+        let message = message!(
             "there is no task {:?}: expected a name such as T7{suggestion}",
             "没有任务“{}”：应为任务名，如 T7{suggestion}",
             truncate_for_message(&name.text)
@@ -139,6 +139,6 @@ impl ValidNames<'_> {
     }
 }
 
-fn error_at(name: &Name, message: String) -> ParseError {
+fn error_at(name: &Name, message: Message) -> ParseError {
     ParseError { at: name.at, length: name.text.chars().count(), message }
 }

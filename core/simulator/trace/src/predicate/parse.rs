@@ -20,7 +20,7 @@ use super::facts::{NodeGauge, NodeGroup, NodeState, TaskState};
 use super::token::{Token, TokenKind, UNITS, apply_unit, tokenize};
 use super::{Comparison, Condition, Name, ParseError, Quantity, canonical_metric_key};
 use switchyard_base::hint::{spelling_hint, truncate_for_message};
-use switchyard_text::{Message, Phrase, localise, message, phrase};
+use switchyard_text::{Message, Phrase, message, phrase};
 
 /// The maximum nesting depth of conditions.
 const DEPTH_MAX: usize = 64;
@@ -64,7 +64,7 @@ impl Parser {
     fn disjunction(&mut self) -> ParseResult<Condition> {
         self.depth += 1;
         if self.depth > DEPTH_MAX {
-            return Err(self.error(localise!(
+            return Err(self.error(message!(
                 "conditions are nested at most {DEPTH_MAX} deep",
                 "条件最多嵌套 {DEPTH_MAX} 层"
             )));
@@ -294,7 +294,7 @@ impl Parser {
             let alternatives: Vec<_> = keywords.iter().map(|(word, _)| *word).collect();
             let suggestion = match self.tokens.get(self.next).map(|token| &token.kind) {
                 Some(TokenKind::Word(word)) => spelling_hint(word, &alternatives),
-                _ => String::new(),
+                _ => Message::default(),
             };
             self.unexpected(message!(
                 "{expected}, one of {}{suggestion}",
@@ -343,19 +343,19 @@ impl Parser {
         let expected = expected.into();
         let found = self.tokens.get(self.next).map(|token| match &token.kind {
             TokenKind::Word(text) | TokenKind::Name(text) => {
-                localise!("{:?} was found", "“{}”", truncate_for_message(text))
+                message!("{:?} was found", "“{}”", truncate_for_message(text))
             }
-            TokenKind::Number(value) => localise!("the number {value} was found", "数 {value}"),
-            TokenKind::Symbol(symbol) => localise!("{symbol:?} was found", "“{symbol}”"),
+            TokenKind::Number(value) => message!("the number {value} was found", "数 {value}"),
+            TokenKind::Symbol(symbol) => message!("{symbol:?} was found", "“{symbol}”"),
         });
-        let found = found.unwrap_or_else(|| localise!("the text ends", "结尾"));
-        self.error(localise!(
+        let found = found.unwrap_or_else(|| message!("the text ends", "结尾"));
+        self.error(message!(
             "{found} where {expected} was expected",
             "这里是{found}，应为{expected}"
         ))
     }
 
-    fn error(&self, message: String) -> ParseError {
+    fn error(&self, message: Message) -> ParseError {
         match self.tokens.get(self.next) {
             Some(token) => ParseError { at: token.at, length: token.length, message },
             None => ParseError { at: self.end, length: 0, message },

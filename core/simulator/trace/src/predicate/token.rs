@@ -3,7 +3,7 @@
 
 use super::ParseError;
 use switchyard_base::hint::truncate_for_message;
-use switchyard_text::localise;
+use switchyard_text::{Message, message};
 
 #[derive(Clone, Debug, PartialEq)]
 pub(super) struct Token {
@@ -72,11 +72,11 @@ pub(super) fn tokenize(text: &str) -> Result<Vec<Token>, ParseError> {
     Ok(tokens)
 }
 
-fn read_token(rest: &[char]) -> Result<(TokenKind, usize), String> {
+fn read_token(rest: &[char]) -> Result<(TokenKind, usize), Message> {
     let first = rest[0];
     if first == '"' || first == '\'' {
         let Some(end) = rest[1..].iter().position(|c| *c == first) else {
-            return Err(localise!(
+            return Err(message!(
                 "the quotation mark {first} is never closed",
                 "引号 {first} 没有配对"
             ));
@@ -92,7 +92,7 @@ fn read_token(rest: &[char]) -> Result<(TokenKind, usize), String> {
 
     let is_word_char = |c: &char| c.is_alphanumeric() || "._-%/:".contains(*c);
     if !(first.is_alphanumeric() || first == '.' || first == '-' || first == '_') {
-        return Err(localise!(
+        return Err(message!(
             "the character {first:?} is not allowed here",
             "这里的“{first}”没有意义"
         ));
@@ -107,7 +107,7 @@ fn read_token(rest: &[char]) -> Result<(TokenKind, usize), String> {
     }
     match parse_number(&word) {
         Some(value) => Ok((TokenKind::Number(value), length)),
-        None => Err(localise!(
+        None => Err(message!(
             "{:?} is not a number: expected one such as 10, 0.5, 250ms or 90%",
             "“{}”不是数：应为 10、0.5、250ms 或 90% 这样的数",
             truncate_for_message(&word)

@@ -54,7 +54,6 @@ impl Sink for Discard {
 }
 
 /// A type-erased sink, so that the simulation is compiled once instead of once per sink type.
-#[doc(hidden)]
 pub struct AnySink<'a> {
     /// Whether the sink uses events.
     pub is_enabled: bool,
@@ -78,6 +77,7 @@ impl<'a> AnySink<'a> {
         Self { is_enabled: true, target: Target::Fingerprint(fingerprint) }
     }
 
+    /// Passes an event to the sink, as [`Sink::emit`] does.
     #[inline]
     pub fn emit(&mut self, event: Event, candidates: &[DecisionCandidate]) {
         let sink: &mut dyn Emit = match &mut self.target {

@@ -36,12 +36,15 @@ pub enum TierKind {
 }
 
 /// The facts about a tier from which its kind follows.
-#[doc(hidden)]
 #[derive(Clone, Copy, Debug)]
 pub struct TierTraits {
+    /// Whether each replica has a cache.
     pub has_cache: bool,
+    /// Whether each replica has a limit on its threads.
     pub has_threads: bool,
+    /// Whether clients send requests to the tier.
     pub has_clients: bool,
+    /// Whether the tier calls another.
     pub makes_calls: bool,
     /// Whether all calls from other tiers are asynchronous.
     pub is_called_async: bool,

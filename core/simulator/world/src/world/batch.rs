@@ -55,6 +55,7 @@ use switchyard_base::event_queue::TimerId;
 use switchyard_base::ids::{Seq, TaskId};
 use switchyard_base::program::unless_trimmed;
 use switchyard_scenario::{self as scenario, Shared};
+use switchyard_text::Message;
 use switchyard_trace::trace::{AnySink, JobEvent, ResilienceEvent, Site};
 
 /// The state of all batch jobs in a run.
@@ -181,7 +182,7 @@ impl Batch {
         workers: &Workers,
         setup: &Setup,
         timeline: &mut Timeline,
-    ) -> Result<Self, String> {
+    ) -> Result<Self, Message> {
         let plan = BatchPlan::new(spec.clone(), setup, workers.len(), seed)?;
         for (index, job) in (0..).zip(&spec.jobs) {
             timeline.set_timer_at(job.arrival, Timer::BeginStage(index));

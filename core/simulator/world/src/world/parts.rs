@@ -32,7 +32,7 @@ use switchyard_base::program;
 use switchyard_policies::queue::Item;
 use switchyard_scenario::model::Model;
 use switchyard_scenario::{self as scenario, Input, Shared};
-use switchyard_text::{Phrase, localise, phrase};
+use switchyard_text::{Message, Phrase, message, phrase};
 use switchyard_trace::trace::{AnySink, DecisionReason, DisplacementReason};
 
 /// The optional parts that a world can simulate.
@@ -82,20 +82,20 @@ impl Parts {
         Self { batch: Some(&BATCH), ..self }
     }
 
-    pub(super) fn require_resilience(&self) -> Result<&'static ResilienceTable, String> {
+    pub(super) fn require_resilience(&self) -> Result<&'static ResilienceTable, Message> {
         self.resilience
             .ok_or_else(|| missing_part(phrase!("requests and supervision", "请求与监控")))
     }
 
-    pub(super) fn require_containers(&self) -> Result<&'static ContainersTable, String> {
+    pub(super) fn require_containers(&self) -> Result<&'static ContainersTable, Message> {
         self.containers.ok_or_else(|| missing_part(phrase!("containers", "容器")))
     }
 
-    pub(super) fn require_elasticity(&self) -> Result<&'static ElasticityTable, String> {
+    pub(super) fn require_elasticity(&self) -> Result<&'static ElasticityTable, Message> {
         self.elasticity.ok_or_else(|| missing_part(phrase!("elasticity", "弹性伸缩")))
     }
 
-    pub(super) fn require_batch(&self) -> Result<&'static BatchTable, String> {
+    pub(super) fn require_batch(&self) -> Result<&'static BatchTable, Message> {
         self.batch.ok_or_else(|| missing_part(phrase!("batch jobs", "批处理作业")))
     }
 
@@ -123,7 +123,7 @@ impl Parts {
     ///
     /// # Errors
     /// Returns an error that names the missing part.
-    pub fn check_input(&self, input: &Input) -> Result<(), String> {
+    pub fn check_input(&self, input: &Input) -> Result<(), Message> {
         if input.resilience_key().is_some() {
             self.require_resilience()?;
         } else if is_service_input(input) {
@@ -133,17 +133,17 @@ impl Parts {
     }
 }
 
-fn missing_part(name: Phrase) -> String {
-    localise!("this program was built without {name}", "此程序在构建时未包含{name}")
+fn missing_part(name: Phrase) -> Message {
+    message!("this program was built without {name}", "此程序在构建时未包含{name}")
 }
 
 /// The entry points of requests and supervision.
 pub(super) struct ResilienceTable {
-    pub init: fn(&mut World, &Model<'_>, u64) -> Result<(), String>,
+    pub init: fn(&mut World, &Model<'_>, u64) -> Result<(), Message>,
     pub on_request_timer: fn(&mut World, Timer, &mut AnySink<'_>),
     pub on_supervision_timer: fn(&mut World, Timer, &mut AnySink<'_>),
     pub on_reply: fn(&mut World, TaskId, &mut AnySink<'_>),
-    pub check_resilience_input: fn(&World, &Input) -> Result<(), String>,
+    pub check_resilience_input: fn(&World, &Input) -> Result<(), Message>,
     pub on_resilience_input: fn(&mut World, &Input, Option<Seq>, &mut AnySink<'_>) -> bool,
     pub start_open_loop_request: fn(
         &mut World,
@@ -239,7 +239,7 @@ pub(super) struct ContainersTable {
     pub reconcile_returned_worker: fn(&mut World, ReplicaId, NodeId, Option<Seq>, &mut AnySink<'_>),
     pub resend_container_states: fn(&mut World, NodeId, Option<Seq>, &mut AnySink<'_>),
     pub on_input: fn(&mut World, &Input, &mut AnySink<'_>) -> bool,
-    pub check_input: fn(&World, &Input) -> Option<Result<(), String>>,
+    pub check_input: fn(&World, &Input) -> Option<Result<(), Message>>,
     pub stuck_containers: fn(&World, &Deadline) -> Option<StuckChange>,
     pub tasks_behind_stopping: fn(&World) -> Vec<TaskId>,
     pub service_views: fn(&World) -> Vec<ServiceView>,
@@ -335,7 +335,7 @@ static ELASTICITY: ElasticityTable = ElasticityTable {
 
 /// The entry points of batch jobs.
 pub(super) struct BatchTable {
-    pub init: fn(&mut World, &Shared<scenario::Batch>, u64) -> Result<(), String>,
+    pub init: fn(&mut World, &Shared<scenario::Batch>, u64) -> Result<(), Message>,
     pub on_batch_timer: fn(&mut World, Timer, &mut AnySink<'_>),
     pub schedule_jobs: fn(&mut World, ReplicaId, &mut AnySink<'_>),
     pub queue_batch_task: fn(&mut World, ReplicaId, TaskId, Option<Seq>, &mut AnySink<'_>),

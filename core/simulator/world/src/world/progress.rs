@@ -86,7 +86,7 @@ fn add_to_group(group: &mut Option<Group>, cause: Cause, since: Time, task: Task
     }
 }
 
-/// Returns the key by which causes take precedence. Some are declared last for compatibility, but
+/// Returns the key by which causes take precedence. Some are declared last, because variants are only appended, but
 /// explain the workers that are held behind them.
 fn rank(cause: Cause) -> (Cause, Cause) {
     match cause {

@@ -70,6 +70,7 @@ use switchyard_base::ids::{ClassId, NodeId, ReplicaId, RequestId, Seq, TaskId};
 use switchyard_base::order::AscendingMap;
 use switchyard_scenario::Errors;
 use switchyard_scenario::model::Model;
+use switchyard_text::Message;
 use switchyard_trace::trace::AnySink;
 
 /// The clients that wait for answers, their open requests, and the rules that servers apply.
@@ -114,7 +115,7 @@ pub(super) struct Requests {
 impl World {
     /// Sets up the clients and the errors of `model`. `seed` is the seed used to generate tasks.
     #[inline(never)]
-    pub(super) fn init_requests(&mut self, model: &Model<'_>, seed: u64) -> Result<(), String> {
+    pub(super) fn init_requests(&mut self, model: &Model<'_>, seed: u64) -> Result<(), Message> {
         if let Some(errors) = &model.errors {
             self.extensions.expect_requests_mut().set_errors(errors, &read_context!(self));
         }

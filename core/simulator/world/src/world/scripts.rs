@@ -15,6 +15,7 @@ use switchyard_base::program;
 use switchyard_policies::queue::{Item, QueueDiscipline};
 use switchyard_policies::script::{PrintedLine, Role, ScriptFailure, meter, records};
 use switchyard_scenario::Problem;
+use switchyard_text::Message;
 use switchyard_trace::trace::AnySink;
 
 /// Number of script operations that take about as long as one step without a script.
@@ -78,8 +79,9 @@ impl World {
     /// # Errors
     /// Returns an error if there is a [`World::script_fault`].
     pub fn check_scripts(&self) -> Result<(), Problem> {
-        self.script_fault()
-            .map_or(Ok(()), |halt| Err(Problem { path: String::new(), message: halt.to_string() }))
+        self.script_fault().map_or(Ok(()), |halt| {
+            Err(Problem { path: String::new(), message: Message::from_error(halt) })
+        })
     }
 
     /// Returns the first 1,000 lines that scripts have written with `print` and `debug`. They are

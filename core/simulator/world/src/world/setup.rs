@@ -21,7 +21,7 @@ use switchyard_policies::place::TaskGraphInfo;
 use switchyard_policies::predict::TaskFeatures;
 use switchyard_scenario::model::Model;
 use switchyard_scenario::{CacheSpec, DeclaredAttributes, IoBurst, Policies};
-use switchyard_text::localise;
+use switchyard_text::{Message, message};
 
 pub(in crate::world) use switchyard_scenario::TierSetup;
 
@@ -157,7 +157,7 @@ pub(in crate::world) struct TaskAttributes {
 
 impl Setup {
     /// Converts the model of a valid configuration to the simulation's units.
-    pub fn new(model: &Model) -> Result<Self, String> {
+    pub fn new(model: &Model) -> Result<Self, Message> {
         let network = &model.network;
         let mut setup = Self {
             until: model.until.unwrap_or(Time::NEVER),
@@ -371,11 +371,11 @@ impl Setup {
     }
 
     /// Returns the ID of the service called `name`.
-    pub fn service_by_name(&self, name: &str) -> Result<ServiceId, String> {
+    pub fn service_by_name(&self, name: &str) -> Result<ServiceId, Message> {
         let index = self.services.iter().position(|service| service.spec.name == name);
         index
             .map(|index| ServiceId(index as u16))
-            .ok_or_else(|| localise!("there is no service {name:?}", "没有服务“{name}”"))
+            .ok_or_else(|| message!("there is no service {name:?}", "没有服务“{name}”"))
     }
 
     /// Returns the mean round-trip time between the regions that are furthest apart.

@@ -315,7 +315,7 @@ impl Supervisor<'_> {
 
         let supervision = self.extensions.expect_supervision_mut();
         supervision.init_alarms(&model.alarms, self.timeline);
-        if let Some(redundancy) = *&model.redundancy {
+        if let Some(redundancy) = model.redundancy {
             supervision.units = Some(RedundantUnits::new(redundancy, &mut context!(self)));
             self.assign_first_roles();
         }

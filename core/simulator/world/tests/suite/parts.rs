@@ -12,7 +12,8 @@ fn build(keys: &str, parts: Parts) -> Result<World, String> {
     let text = format!("version: 1\nuntil: 20s\nnodes: [{{name: a}}, {{name: b}}]\n{keys}");
     let scenario = Scenario::parse(&text).unwrap();
     scenario.check().unwrap();
-    World::from_checked_model(&Model::new(&scenario), parts).map_err(|problem| problem.message)
+    World::from_checked_model(&Model::new(&scenario), parts)
+        .map_err(|problem| problem.message.to_string())
 }
 
 /// Asserts that the run with `parts` has the events and the final view of the run with all parts.

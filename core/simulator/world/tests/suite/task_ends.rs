@@ -13,7 +13,7 @@ pub fn scenario(keys: &str, tasks: &str) -> Scenario {
     Scenario::parse(&text).unwrap_or_else(|error| panic!("{error}\n{text}"))
 }
 
-/// Runs the scenario of [`config`], and returns the result of [`run_to_ends`].
+/// Runs the scenario of [`scenario`], and returns the result of [`run_to_ends`].
 pub fn ends(keys: &str, tasks: &str) -> Vec<f64> {
     run_to_ends(&scenario(keys, tasks))
 }

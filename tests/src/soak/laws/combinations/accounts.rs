@@ -94,7 +94,7 @@ fn order_of_events(Run { world, history, .. }: &Run) -> Verdict {
 }
 
 fn all_work_ends(Run { midway, world, history, .. }: &Run) -> Verdict {
-    if let Some(lost) = midway.progress().unfinished.filter(|unfinished| unfinished.broken) {
+    if let Some(lost) = midway.progress().unfinished.filter(|unfinished| unfinished.is_violation) {
         return Err(lost.sentence);
     }
     if let Some(task) = history.tasks.iter().find(|(_, task)| task.end.is_none()) {

@@ -152,7 +152,7 @@ impl Case {
         workload.extend(case.background);
 
         let latency = case.control.is_some().then_some(Distribution::Fixed(Duration::ZERO));
-        let mut scenario = Scenario::from(Scenario {
+        let mut scenario = Scenario {
             version: VERSION,
             seed,
             until: case.until,
@@ -164,7 +164,7 @@ impl Case {
             script: case.script,
             batch: (!case.batch.jobs.is_empty()).then(|| case.batch.into()),
             ..Scenario::default()
-        });
+        };
         scenario.context_switch = case.context_switch;
         scenario.warm_up = case.warm_up;
         scenario

@@ -89,7 +89,7 @@ impl CheckedCase {
             .map_err(Error::msg)?
             .context("it is a scenario of the scheduler")?;
         let judged = check_run(&run, source.consistency)?;
-        let Recording { history, broken: violation, question: requested_check, .. } =
+        let Recording { history, violated: violation, question: requested_check, .. } =
             &judged.recording;
 
         // For such a run (a security threat, for example), the checker's explanation has no verdict
@@ -180,9 +180,9 @@ impl CheckedCase {
     /// text is `label` as ordinary events.
     pub fn tolerating(mut self, label: &str) -> Self {
         let recording = &mut self.judged.recording;
-        recording.broken = None;
+        recording.violated = None;
         for mark in recording.marks.iter_mut().filter(|mark| mark.text.en == label) {
-            mark.tone = Severity::Plain;
+            mark.severity = Severity::Plain;
         }
         self
     }

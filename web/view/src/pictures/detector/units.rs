@@ -289,7 +289,7 @@ pub fn history(frame: &Frame, lang: Lang, needed: usize) -> Vec<Timeline> {
 /// few dozen failures are expected.
 pub fn draw_history(svg: &mut SvgBuilder, canvas: &Canvas, area: Area) {
     let frame = canvas.frame;
-    let Some(redundancy) = *&frame.session().model().redundancy else { return };
+    let Some(redundancy) = frame.session().model().redundancy else { return };
     let timelines = history(frame, canvas.lang, redundancy.needed as usize);
 
     let trace = frame.trace();

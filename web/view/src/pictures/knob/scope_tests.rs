@@ -46,7 +46,7 @@ fn the_label_of_a_slider_names_all_that_it_changes() {
     assert_eq!(label(Scenario::parse(group).unwrap()), "Speed of the first 3 nodes");
 }
 
-/// Returns the settings of `config` that affect its run.
+/// Returns the settings of `scenario` that affect its run.
 fn settings(scenario: &Scenario) -> Settings {
     let mut plain = scenario.clone();
     plain.expect.clear();

@@ -116,8 +116,7 @@ fn a_value_is_chosen_before_anybody_knows_and_binds_the_next_proposer() {
     let lock = builtin::scenario("paxos-lock").unwrap();
     // The knob is the picture's control for rerunning the scenario with another value of one
     // parameter.
-    let early =
-        knob(&Model::new(&lock), Lang::En).unwrap().choices[0].apply_to(&lock.into()).unwrap();
+    let early = knob(&Model::new(&lock), Lang::En).unwrap().choices[0].apply_to(&lock).unwrap();
     assert!(
         caption_at(&mut Player::new(early).unwrap(), Time::NEVER)
             .starts_with("Z was chosen in ballot 1.3")
@@ -141,7 +140,7 @@ fn the_duel_is_a_livelock_that_a_random_wait_ends() {
         let choices = knob(&Model::new(&duel), Lang::En).unwrap().choices;
         for wait in labels.map(|label| choices.iter().find(|choice| choice.label == label).unwrap())
         {
-            let (ballots, is_chosen) = outcome(wait.apply_to(&duel.clone().into()).unwrap());
+            let (ballots, is_chosen) = outcome(wait.apply_to(&duel.clone()).unwrap());
             assert!(is_chosen, "seed {seed}, {}: {ballots} ballots", wait.label);
             assert!(ballots < 13, "seed {seed}, {}: {ballots} ballots", wait.label);
         }

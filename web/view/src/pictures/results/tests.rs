@@ -52,7 +52,7 @@ fn class_waits(run: &Frame) -> Vec<f64> {
 fn a_result_has_the_numbers_of_both_runs() {
     let scenario = builtin::scenario("convoy-fcfs").unwrap();
     let [run, original] = [&scenario.with(&[("policies.queue", "sjf")]).unwrap(), &scenario]
-        .map(|it| frame_at(&it.clone().into(), Time::NEVER));
+        .map(|it| frame_at(&it.clone(), Time::NEVER));
     let result = WrittenResults::for_builtin("convoy-fcfs")
         .unwrap()
         .describe(&run, &original, Lang::En)

@@ -88,7 +88,7 @@ fn pool_knob(model: &Model, lang: Lang) -> Option<Knob> {
 fn cache_knob(model: &Model, lang: Lang) -> Option<Knob> {
     let (source, cache, call) = model
         .sources()
-        .find_map(|source| Some((source, source.cache()?, source.calls().into_iter().next()?)))?;
+        .find_map(|source| Some((source, source.cache()?, source.calls().first()?)))?;
     let callee = model.source_of_class(&call.class)?;
 
     if let Some(&Some(limit)) = callee.queue_limit().overriding() {

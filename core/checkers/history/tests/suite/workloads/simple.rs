@@ -48,8 +48,7 @@ fn ids_are_compared_by_structure() {
 fn availability_is_the_share_of_ok() {
     let history = history_from_script("0 generate null => ok 1; 1 generate null => error 11");
     let found = [0.5, 0.51].map(|share| {
-        let mut options = Options::default();
-        options.availability = Some(share);
+        let options = Options { availability: Some(share), ..Default::default() };
         finding_names(&check(UniqueIds, &history, &options))
     });
     assert_eq!(found, ["", "unavailable"]);
@@ -205,8 +204,7 @@ fn a_register_is_linearizable_with_its_errors() {
 
 #[test]
 fn exhausted_work_budget_gives_an_unknown_verdict() {
-    let mut options = Options::default();
-    options.work = WorkBudget(0);
+    let options = Options { work: WorkBudget(0), ..Default::default() };
     let counter = history_from_script("0 add 1 => ok; 1 add 1 => info; final; 0 read null => ok 1");
     assert_eq!(check(PnCounter, &counter, &options).verdict, Holds::Unknown);
     assert_eq!(

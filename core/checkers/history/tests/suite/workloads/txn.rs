@@ -11,8 +11,10 @@ use switchyard_history::workload::{Options, check};
 /// node `p % 10`.
 fn findings_by_isolation_level(workload: Workload, script: &'static str) -> [String; 5] {
     Options::CONSISTENCY_MODELS.map(|name| {
-        let mut options = Options::default();
-        options.consistency_models = vec![Options::consistency_model(name).unwrap()];
+        let options = Options {
+            consistency_models: vec![Options::consistency_model(name).unwrap()],
+            ..Default::default()
+        };
         finding_names(&check(workload, &history_from_script(script), &options))
     })
 }

@@ -57,8 +57,12 @@ fn expected_stall_reports_its_cause_and_no_liveness_violation() {
             .unfinished
             .unwrap_or_else(|| panic!("{extra_yaml}"));
         // `stuck` counts the stuck tasks, and `broken` is whether liveness is violated.
-        let found =
-            (unfinished.cause, unfinished.stuck, unfinished.since.0 / 1_000_000, unfinished.broken);
+        let found = (
+            unfinished.cause,
+            unfinished.stuck,
+            unfinished.since.0 / 1_000_000,
+            unfinished.is_violation,
+        );
         assert_eq!(found, (cause, 1, since, false), "{extra_yaml}");
     }
 }
@@ -86,7 +90,7 @@ policies: {detect: {heartbeat: 100ms, timeout: 250ms}}";
         let unfinished = run(&text).progress().unfinished.unwrap();
         assert_eq!(unfinished.cause, cause, "{text}");
         assert_eq!(unfinished.stuck, 0, "{text}");
-        assert!(!unfinished.broken, "{text}");
+        assert!(!unfinished.is_violation, "{text}");
     }
 }
 

@@ -96,7 +96,6 @@ impl Html {
                 self.write_element::<D>(tag, "", children, fields);
             }
             Markup::Svg { attributes, children, .. } => self.write_image::<D>(attributes, children),
-            _ => {}
         }
     }
 

@@ -6,7 +6,7 @@ use super::sentences::{Sentence, Token};
 use super::{Reader, RuleKind};
 use crate::jobs::table::Column;
 use switchyard_base::order::Sort as _;
-use switchyard_text::localise;
+use switchyard_text::message;
 
 impl Reader<'_> {
     /// Reads the rules for ties. The simulator prefers the earlier arrival, and then the upper row.
@@ -162,10 +162,10 @@ impl Reader<'_> {
                 self.leave_open(RuleKind::Other, number);
             } else {
                 let text = &sentence.text;
-                self.table.notes.push(localise!(
+                self.table.notes.push(message!(
                     "“{text}” is a further order of arrival: put the rows in that order for its answer",
                     "“{text}”是另一种到达顺序：按该顺序排列各行，即可得到它的答案"
-                ));
+                ).into());
             }
         }
     }

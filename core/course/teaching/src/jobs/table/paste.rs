@@ -7,11 +7,10 @@ use switchyard_import::table::{
     ColumnMap, TableError, attach_units, read_exercise, split_unit, unit_symbol,
 };
 use switchyard_questions::grid::{Grid, GridRow, Meaning};
-use switchyard_text::{localise, selected_language};
+use switchyard_text::{message, selected_language};
 
 /// The rows of a pasted text.
 #[derive(Clone, Debug, PartialEq, Eq)]
-#[non_exhaustive]
 pub struct PastedTable {
     /// One row for each job.
     pub rows: Vec<Row>,
@@ -49,7 +48,7 @@ impl PastedTable {
                 Ok(_) => table.has_doubts = true,
                 // An invalid cell stays in the table, which marks it.
                 Err(_) if !parse_jobs_with_io(&table.rows).0.faults.is_empty() => {}
-                Err(TableError { error, .. }) => table.add_doubt(error.message),
+                Err(TableError { error, .. }) => table.add_doubt(error.message.into()),
             }
         }
 
@@ -58,10 +57,13 @@ impl PastedTable {
             table.unit = Some(stated_unit.unwrap_or("s"));
         }
         if let Some(arrival) = columns::arrival_like_time_of_day(grid) {
-            table.add_doubt(localise!(
-                "the arrival {arrival} is read as a number: write a time of day with a colon",
-                "到达时间 {arrival} 已按数值读取：如果它是时刻，请用冒号书写"
-            ));
+            table.add_doubt(
+                message!(
+                    "the arrival {arrival} is read as a number: write a time of day with a colon",
+                    "到达时间 {arrival} 已按数值读取：如果它是时刻，请用冒号书写"
+                )
+                .into(),
+            );
         }
         for doubt in grid.doubts(meaning_name, selected_language()) {
             table.add_doubt(doubt);
@@ -108,7 +110,7 @@ impl PastedTable {
             .flat_map(|row| &row[1..])
             .flat_map(|cell| cell.split(|ch: char| !ch.is_ascii_digit() && ch != ',' && ch != '.'));
         let doubt = words.find(|word| may_have_thousands(word)).map(|number| {
-            localise!(
+            message!(
                 "the comma in {number} is read as a decimal point: write thousands without it",
                 "{number} 中的逗号按小数点读取：如果它是千位分隔符，请去掉"
             )
@@ -126,7 +128,7 @@ impl PastedTable {
 
         let mut table = Self { rows, notes, has_doubts: false, unit };
         if let Some(doubt) = doubt {
-            table.add_doubt(doubt);
+            table.add_doubt(doubt.into());
         }
         table
     }
@@ -185,11 +187,11 @@ fn may_have_thousands(number: &str) -> bool {
 }
 
 fn unit_note(seconds: f64) -> String {
-    localise!(
+    message!(
         "all times are shown in the unit {}, which also applies to the quantum and to a context switch",
         "所有时间都以{}为单位显示，时间片和切换开销也用这个单位",
         unit_name(unit_symbol(seconds))
-    )
+    ).into()
 }
 
 /// Returns the unit with this `symbol` as a note writes it. Chinese notes use words.

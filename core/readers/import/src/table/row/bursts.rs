@@ -6,7 +6,7 @@ use crate::table::devices::parse_burst_list;
 use crate::table::number::NumberError;
 use crate::table::units::{attach_units, split_unit};
 use switchyard_scenario::{Bursts, ScenarioError};
-use switchyard_text::{Phrase, localise, phrase};
+use switchyard_text::{Phrase, message, phrase};
 
 /// The unit, in seconds, of the first number in a burst such as `1:30`.
 const MINUTE: f64 = 60.0;
@@ -100,7 +100,7 @@ impl Row<'_> {
             if !bursts.is_alternating() {
                 return Err(in_column(self.error(
                     "length",
-                    localise!(
+                    message!(
                         "expected a CPU burst between two of I/O",
                         "两段 I/O 之间应有一段 CPU 时间"
                     ),

@@ -39,7 +39,6 @@ pub(super) enum Origin {
 
 /// The actions of one term's leader. Nodes are identified by the positions of their logs.
 #[derive(Clone, Debug, PartialEq, Eq)]
-#[non_exhaustive]
 pub struct Reign {
     /// The term.
     pub term: Term,

@@ -13,7 +13,7 @@ use switchyard_base::hint::spelling_hint;
 use switchyard_base::policy::Stack;
 use switchyard_consensus::CONTROL_NODES_MAX;
 use switchyard_policies::heal::Heal;
-use switchyard_text::{Phrase, localise, message, phrase};
+use switchyard_text::{Message, Phrase, message, phrase};
 
 /// The times at which the script adds and removes a node.
 #[derive(Clone, Copy)]
@@ -153,8 +153,8 @@ impl<'a> KnownNames<'a> {
             None => {
                 let candidates: Vec<_> = self.names.iter().map(String::as_str).collect();
                 let listed = match candidates.len() {
-                    0..=LISTED_NAMES_MAX => candidates.join(", "),
-                    count => localise!(
+                    0..=LISTED_NAMES_MAX => Message::verbatim(candidates.join(", ")),
+                    count => message!(
                         "{}, ... ({count} in all)",
                         "{} 等，共 {count} 个",
                         candidates[..LISTED_NAMES_MAX].join(", ")

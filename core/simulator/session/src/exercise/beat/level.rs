@@ -93,7 +93,6 @@ struct LevelFile {
 
 /// A level of the game.
 #[derive(Clone, Debug)]
-#[non_exhaustive]
 pub struct Level {
     /// The level's key as an exercise.
     pub key: &'static str,

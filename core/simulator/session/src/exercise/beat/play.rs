@@ -9,7 +9,7 @@ use switchyard_base::clock::Duration;
 use switchyard_base::hint::truncate_for_message;
 use switchyard_base::policy::Policy;
 use switchyard_scenario::{Policies, Scenario, Source, TaskSpec};
-use switchyard_text::localise;
+use switchyard_text::{Message, message};
 
 /// The priority from which tasks follow that the player has not chosen yet.
 const UNDECIDED_PRIORITY: i32 = 100;
@@ -59,13 +59,13 @@ impl<'a> Play<'a> {
     ///
     /// # Errors
     /// Returns an error that names the first move that is not possible.
-    pub fn from_text(level: &'a Level, text: &str) -> Result<Self, String> {
+    pub fn from_text(level: &'a Level, text: &str) -> Result<Self, Message> {
         let mut play = Self::new(level);
         for (number, symbol) in (1..).zip(text.chars()) {
             let next = play.option_with_symbol(symbol).and_then(|option| play.with_move(option));
             play = next.ok_or_else(|| {
                 let moves = truncate_for_message(text);
-                localise!(
+                message!(
                     "move {number} of {moves:?} is not possible in this level",
                     "“{moves}”的第 {number} 步在这一关中无法走出"
                 )

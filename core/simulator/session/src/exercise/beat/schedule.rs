@@ -29,7 +29,7 @@ pub struct Schedule {
 impl Schedule {
     /// Runs `scenario`. Tasks whose names begin with the same letter count as parts of one task.
     pub(super) fn of_run(scenario: Scenario) -> Self {
-        let mut world = create_world(&Scenario::from(scenario)).expect("a level's runs are valid");
+        let mut world = create_world(&scenario).expect("a level's runs are valid");
         let mut recorder = Recorder::default();
         world.run(Time::NEVER, &mut recorder);
 

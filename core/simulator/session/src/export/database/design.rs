@@ -88,7 +88,6 @@ impl SweepDesign {
     /// Returns a hash of everything that determines a trial's result. The number of seeds and the
     /// scenario's title and summary are excluded, so that seeds can be added and the texts
     /// corrected.
-    #[doc(hidden)]
     pub fn results_hash(&self, scenario: &str) -> String {
         // `Scenario::to_yaml` writes each string on a single line.
         let is_prose = |line: &str| line.starts_with("title:") || line.starts_with("summary:");

@@ -27,7 +27,6 @@ macro_rules! fold {
     ($hash:ident: $($value:expr),+) => {{ $($value.hash($hash);)+ }};
 }
 
-#[doc(hidden)]
 impl Fingerprint {
     /// Hashes the fields of an event that precede its kind. `site` is the participant at which it
     /// occurred.
@@ -105,6 +104,7 @@ impl Fingerprint {
         }
     }
 
+    /// Adds the candidates of a decision to the hash.
     #[inline(always)]
     pub fn hash_candidates(&mut self, candidates: &[DecisionCandidate]) {
         if !candidates.is_empty() {

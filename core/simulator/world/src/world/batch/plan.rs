@@ -12,6 +12,7 @@ use switchyard_base::order::Sort as _;
 use switchyard_base::rng::Rng;
 use switchyard_policies::batch::hierarchy::{Hierarchy, Queue};
 use switchyard_scenario::{Batch, BatchJob, Checkpoints, Shared};
+use switchyard_text::Message;
 
 pub(super) struct BatchPlan {
     pub spec: Shared<Batch>,
@@ -65,7 +66,7 @@ impl BatchPlan {
         setup: &Setup,
         node_count: usize,
         seed: u64,
-    ) -> Result<Self, String> {
+    ) -> Result<Self, Message> {
         let mut queues = Vec::new();
         for queue in &spec.queues {
             queues.push(Queue {
@@ -107,7 +108,7 @@ impl StagePlan {
         setup: &Setup,
         node_count: usize,
         seed: u64,
-    ) -> Result<Self, String> {
+    ) -> Result<Self, Message> {
         let spec = &job.stages[stage_index];
         let [mut service_rng, mut straggler_rng, mut block_rng] =
             ["service", "stragglers", "blocks"]

@@ -21,7 +21,7 @@ use switchyard_base::event_queue::EventRank;
 use switchyard_base::ids::{ClassId, ContainerId, NodeId, Resources, Seq, TaskId};
 use switchyard_base::rng::Rng;
 use switchyard_policies::queue::{Item, RemainingWork};
-use switchyard_text::localise;
+use switchyard_text::{Message, message};
 use switchyard_trace::trace::{AnySink, EventKind, Site};
 
 /// A task as its client created it, with its runtime state and measurements.
@@ -293,7 +293,7 @@ pub(in crate::world) struct Sources {
 }
 
 impl Sources {
-    pub fn new(setup: &Setup, seed: u64) -> Result<Self, String> {
+    pub fn new(setup: &Setup, seed: u64) -> Result<Self, Message> {
         let source = |(index, source): (usize, &crate::world::setup::SourceSetup)| {
             let stream = |stream_name| {
                 Rng::stream(
@@ -313,7 +313,7 @@ impl Sources {
             }
         };
         u16::try_from(setup.sources.len())
-            .map_err(|_| localise!("more than 65535 sources", "来源超过 65535 个"))?;
+            .map_err(|_| message!("more than 65535 sources", "来源超过 65535 个"))?;
         Ok(Self { states: setup.sources.iter().enumerate().map(source).collect() })
     }
 

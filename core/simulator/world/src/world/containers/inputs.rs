@@ -8,7 +8,7 @@ use crate::world::setup::Setup;
 use crate::world::workers::table::Workers;
 use switchyard_base::ids::ServiceId;
 use switchyard_scenario::{Input, Rollout, SCENARIO_CONTAINERS_MAX};
-use switchyard_text::localise;
+use switchyard_text::{Message, message};
 use switchyard_trace::trace::AnySink;
 
 /// The maximum total number of versions across all services.
@@ -54,7 +54,7 @@ impl World {
     pub(in crate::world) fn check_service_input(
         &self,
         input: &Input,
-    ) -> Option<Result<(), String>> {
+    ) -> Option<Result<(), Message>> {
         if !is_service_input(input) {
             return None;
         }
@@ -83,7 +83,7 @@ impl Services {
         requested: &Ledger,
         workers: &Workers,
         setup: &Setup,
-    ) -> Option<Result<(), String>> {
+    ) -> Option<Result<(), Message>> {
         let ledgers = [recorded, requested];
         let verdict = match input {
             Input::Update(rollout) => setup
@@ -95,19 +95,19 @@ impl Services {
                     let others = others.filter(|(index, _)| *index != service.index());
                     let others: usize = others.map(|(_, other)| usize::from(other.replicas)).sum();
                     if setup.services[service.index()].is_daemon() {
-                        Err(localise!(
+                        Err(message!(
                             "it has one container on each node that takes it",
                             "它在每个可用节点上各有一个容器"
                         ))
                     } else if ledgers.iter().all(|ledger| {
                         ledger.containers().services()[service.index()].replicas == *replicas
                     }) {
-                        Err(localise!(
+                        Err(message!(
                             "it has {replicas} containers already",
                             "它已经有 {replicas} 个容器"
                         ))
                     } else if others + usize::from(*replicas) > SCENARIO_CONTAINERS_MAX {
-                        Err(localise!(
+                        Err(message!(
                             "more than {SCENARIO_CONTAINERS_MAX} containers in all",
                             "容器总数超过 {SCENARIO_CONTAINERS_MAX}"
                         ))
@@ -120,26 +120,26 @@ impl Services {
                 workers.node_by_name(name).and_then(|node| {
                     let drain = matches!(input, Input::Drain(_));
                     if workers[node].removed {
-                        Err(localise!("{name} was taken out of service", "{name} 已被移除"))
+                        Err(message!("{name} was taken out of service", "{name} 已被移除"))
                     } else if ledgers.iter().any(|ledger| ledger.node(node).cordoned != drain) {
                         Ok(())
                     } else if drain {
-                        Err(localise!("{name} is being drained already", "{name} 已经在排空"))
+                        Err(message!("{name} is being drained already", "{name} 已经在排空"))
                     } else {
-                        Err(localise!("{name} is not drained", "{name} 没有在排空"))
+                        Err(message!("{name} is not drained", "{name} 没有在排空"))
                     }
                 })
             }
             Input::Down(_) | Input::Up(_) => {
                 let up = matches!(input, Input::Up(_));
                 if self.is_empty() {
-                    Err(localise!("there are no services", "没有服务"))
+                    Err(message!("there are no services", "没有服务"))
                 } else if ledgers.iter().any(|ledger| ledger.containers().is_down() == up) {
                     Ok(())
                 } else if up {
-                    Err(localise!("services run already", "服务已经在运行"))
+                    Err(message!("services run already", "服务已经在运行"))
                 } else {
-                    Err(localise!("services are stopped already", "服务已经停止"))
+                    Err(message!("services are stopped already", "服务已经停止"))
                 }
             }
             _ => return None,
@@ -147,16 +147,16 @@ impl Services {
         Some(verdict)
     }
 
-    fn check_update(&self, service: ServiceId, setup: &Setup) -> Result<(), String> {
+    fn check_update(&self, service: ServiceId, setup: &Setup) -> Result<(), Message> {
         let service_setup = &setup.services[service.index()];
         if service_setup.is_job() {
-            Err(localise!(
+            Err(message!(
                 "{} is a job: its containers run once",
                 "{} 是作业：它的容器只运行一次",
                 service_setup.spec.name
             ))
         } else if self.versions.iter().map(Vec::len).sum::<usize>() >= MAX_VERSIONS {
-            Err(localise!("more than {MAX_VERSIONS} versions", "版本超过 {MAX_VERSIONS} 个"))
+            Err(message!("more than {MAX_VERSIONS} versions", "版本超过 {MAX_VERSIONS} 个"))
         } else {
             Ok(())
         }

@@ -26,7 +26,7 @@ use switchyard_scenario::{
     Condition, EvictionDelay, Fails, Failure, Image, NodeIndex, NodeSpec, RestartPolicy,
     SCENARIO_STEPS_MAX, ServiceKind, ServiceSpec,
 };
-use switchyard_text::localise;
+use switchyard_text::{Message, message};
 
 /// The immutable configuration of a service.
 pub(in crate::world) struct ServiceSetup {
@@ -67,7 +67,7 @@ impl ServiceSetup {
     }
 
     /// Builds the setup of every service of a validated scenario.
-    pub fn from_model(model: &Model) -> Result<Vec<Self>, String> {
+    pub fn from_model(model: &Model) -> Result<Vec<Self>, Message> {
         if program::IS_TRIMMED {
             return Ok(Vec::new());
         }
@@ -93,7 +93,7 @@ impl ServiceSetup {
             };
 
             let mut pod = pod::template(spec, &demand).map_err(|invalid| {
-                localise!("service {}: {invalid}", "服务 {}：{invalid}", spec.name)
+                message!("service {}: {invalid}", "服务 {}：{invalid}", spec.name)
             })?;
             let nodes = model.tiers().nodes_of_service(id);
             if !nodes.is_empty() {
@@ -214,7 +214,7 @@ pub(in crate::world) struct Services {
 }
 
 impl Services {
-    pub fn new(model: &Model<'_>) -> Result<Self, String> {
+    pub fn new(model: &Model<'_>) -> Result<Self, Message> {
         let mut services =
             Self { bandwidth: model.network.bandwidth, seed: model.seed, ..Self::default() };
         for spec in &model.services {
@@ -255,11 +255,11 @@ impl Services {
         &mut self,
         image: &Image,
         fails: Option<&Fails>,
-    ) -> Result<Version, String> {
+    ) -> Result<Version, Message> {
         let seconds = self.bandwidth.map_or(0.0, |rate| image.size / rate);
         let to_model = |fails: &Fails| {
             let times = fails.times.unwrap_or(u32::MAX);
-            Ok::<_, String>(FailureModel {
+            Ok::<_, Message>(FailureModel {
                 after: Sampler::new(&fails.after)?,
                 how: fails.how,
                 times,

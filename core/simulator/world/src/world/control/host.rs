@@ -152,7 +152,7 @@ impl World {
                 .as_ref()
                 .map(|compare| Box::new(Probe::new(compare, self.setup.warm_up_end))),
             sync_time,
-            disks: *&model.disks,
+            disks: model.disks,
             disk_counts: DiskMetrics::default(),
             seed,
             is_first_leader_nominated: false,

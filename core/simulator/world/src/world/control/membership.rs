@@ -19,7 +19,7 @@ use switchyard_consensus::{
     ReplicaView, Request, RequestId, quorum,
 };
 use switchyard_scenario::Input;
-use switchyard_text::{localise, phrase};
+use switchyard_text::{Message, message, phrase};
 use switchyard_trace::trace::{AnySink, EventKind, Site};
 
 /// The interval at which the operator checks the progress of a membership change and requests the
@@ -263,7 +263,7 @@ impl World {
 
 impl Sites<'_> {
     /// Checks whether a membership `input` would be accepted. Returns `None` for any other input.
-    pub fn check_membership_input(&self, input: &Input) -> Option<Result<(), String>> {
+    pub fn check_membership_input(&self, input: &Input) -> Option<Result<(), Message>> {
         let verdict = match input {
             Input::SetReplicas { voters, .. } if voters.is_empty() => Err(describe_no_voters()),
             Input::SetReplicas { voters, .. } => {
@@ -272,7 +272,7 @@ impl Sites<'_> {
             Input::Promote(name) | Input::RemoveMember(name)
                 if self.control_by_name(name).is_none() =>
             {
-                Err(localise!("there is no control node {name:?}", "没有控制节点“{name}”"))
+                Err(message!("there is no control node {name:?}", "没有控制节点“{name}”"))
             }
             _ => {
                 let (name, step) = self.manual_step(input)?;
@@ -280,27 +280,27 @@ impl Sites<'_> {
             }
         };
         if !self.control_plane.is_replicated() {
-            return Some(Err(localise!("there are no control nodes", "没有控制节点")));
+            return Some(Err(message!("there are no control nodes", "没有控制节点")));
         }
         Some(verdict)
     }
 
     /// Returns the leader's reason if `input` is a transfer that it refuses. Such an input is still
     /// applied, so that the trace shows the refusal.
-    pub fn check_transfer_target(&self, input: &Input) -> Result<(), String> {
+    pub fn check_transfer_target(&self, input: &Input) -> Result<(), Message> {
         if let Input::Transfer(name) = input
             && let Some(target) = self.control_by_name(name)
             && let Some(members) = self.control_plane.leader_membership()
             && !members.voters.contains(target)
         {
-            return Err(localise!("{name} is not a voter", "{name} 没有投票权"));
+            return Err(message!("{name} is not a voter", "{name} 没有投票权"));
         }
         Ok(())
     }
 
     /// Checks a `step` for the node `name` against the leader's membership and against the requests
     /// that are on their way.
-    fn check_manual_step(&self, name: &str, step: Change) -> Result<(), String> {
+    fn check_manual_step(&self, name: &str, step: Change) -> Result<(), Message> {
         let goal = self.control_plane.membership_goal();
         let members = self.control_plane.leader_membership();
         if members.is_some_and(|members| goal.with_step(step).final_voters(&members).is_empty()) {
@@ -323,11 +323,11 @@ impl Sites<'_> {
             }
             _ => return Ok(()),
         };
-        Err(format!("{name} {error}"))
+        Err(message!("{name} {error}", "{name} {error}"))
     }
 
     /// Returns the name of the node and the requested change, if `input` is a manual step.
-    fn manual_step<'a>(&self, input: &'a Input) -> Option<(&'a str, Result<Change, String>)> {
+    fn manual_step<'a>(&self, input: &'a Input) -> Option<(&'a str, Result<Change, Message>)> {
         let (name, change): (_, fn(ReplicaId) -> Change) = match input {
             Input::AddLearner(name) => (name, Change::AddLearner),
             Input::Promote(name) => (name, Change::AddVoter),
@@ -338,7 +338,7 @@ impl Sites<'_> {
     }
 
     /// Returns the ID of the control node called `name`, whether or not the node exists yet.
-    fn member_id_by_name(&self, name: &str) -> Result<ReplicaId, String> {
+    fn member_id_by_name(&self, name: &str) -> Result<ReplicaId, Message> {
         self.control_by_name(name).map_or_else(|| control_index(name).map(ReplicaId), Ok)
     }
 }
@@ -373,16 +373,16 @@ impl ControlPlane {
     }
 }
 
-fn describe_no_voters() -> String {
-    localise!("no voting member would be left", "这样就没有投票成员了")
+fn describe_no_voters() -> Message {
+    message!("no voting member would be left", "这样就没有投票成员了")
 }
 
 /// Parses a control node name such as `n1` into its index, whether or not the node exists.
-fn control_index(name: &str) -> Result<u8, String> {
+fn control_index(name: &str) -> Result<u8, Message> {
     let number = name.strip_prefix('n').and_then(|number| number.parse::<u8>().ok());
     let number = number.filter(|number| (1..=CONTROL_NODES_MAX as u8).contains(number));
     number.map(|number| number - 1).ok_or_else(|| {
-        localise!(
+        message!(
             "{name:?} is not a control node: expected n1 to n{CONTROL_NODES_MAX}",
             "“{name}”不是控制节点：应为 n1 到 n{CONTROL_NODES_MAX}"
         )

@@ -9,7 +9,6 @@ use switchyard_policies::partition::ShardLayout;
 /// A read-only view of the shards: their target nodes, their actual copies, and the transfers in
 /// progress.
 #[derive(Clone, Copy)]
-#[non_exhaustive]
 pub struct Sharding<'a>(&'a ShardStore);
 
 impl World {

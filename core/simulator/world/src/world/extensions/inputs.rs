@@ -8,13 +8,13 @@ use switchyard_base::failure::Failure;
 use switchyard_base::ids::Seq;
 use switchyard_policies::heal::Signal;
 use switchyard_scenario::{Input, ResilienceContext, TimedCondition};
-use switchyard_text::localise;
+use switchyard_text::{Message, message};
 use switchyard_trace::trace::{AnySink, ReconfiguredPart, ResilienceEvent, Site};
 
 impl World {
     /// Validates an input that configures or tests resilience (see [`Input::resilience_key`]).
     #[inline(never)]
-    pub(in crate::world) fn check_resilience_input(&self, input: &Input) -> Result<(), String> {
+    pub(in crate::world) fn check_resilience_input(&self, input: &Input) -> Result<(), Message> {
         let context = ResilienceContext {
             has_end: self.setup.until.0 < u64::MAX,
             has_dependencies: self.setup.graph.is_some(),
@@ -25,7 +25,7 @@ impl World {
                     || self.sites().selected_workers(name).next().is_some()
             },
         };
-        context.check_input(input).map_err(|problem| problem.to_string())?;
+        context.check_input(input).map_err(Message::from_error)?;
 
         match input {
             Input::Stall(TimedCondition { node, .. }) => {
@@ -38,10 +38,10 @@ impl World {
                 .setup
                 .class_by_name(class)
                 .map(drop)
-                .ok_or_else(|| localise!("there is no class {class:?}", "没有类别“{class}”")),
+                .ok_or_else(|| message!("there is no class {class:?}", "没有类别“{class}”")),
             Input::SetErrors(_) => Ok(()),
             _ if self.active_policies.policies.is_changed_by(input) => Ok(()),
-            _ => Err(localise!("this policy is already in use", "这个策略已经生效")),
+            _ => Err(message!("this policy is already in use", "这个策略已经生效")),
         }
     }
 

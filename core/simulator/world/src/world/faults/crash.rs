@@ -11,7 +11,7 @@ use switchyard_base::event_queue::TimerId;
 use switchyard_base::ids::{ReplicaId, Seq};
 use switchyard_consensus::{ProtocolParams as _, Request, RequestId};
 use switchyard_scenario::{DirectedLink, FOLLOWER, Input, LEADER, OTHER_CONTROL_NODES, Slow};
-use switchyard_text::{Phrase, localise, phrase};
+use switchyard_text::{Message, Phrase, message, phrase};
 use switchyard_trace::trace::{AnySink, EventKind, Site};
 
 impl World {
@@ -131,18 +131,22 @@ impl Sites<'_> {
         &self,
         input: &Input,
         network: &Network,
-    ) -> Option<Result<(), String>> {
+    ) -> Option<Result<(), Message>> {
         let replica = |name: &str| {
             self.control_by_name(name)
                 .and_then(|id| Some((id, self.control_plane.nodes[id.index()].replica.as_deref()?)))
         };
         let require = |name: &str, condition: fn(&Replica) -> bool, error: Phrase| {
             let (_, replica) = replica(name)?;
-            Some(if condition(replica) { Ok(()) } else { Err(format!("{name} {error}")) })
+            Some(if condition(replica) {
+                Ok(())
+            } else {
+                Err(message!("{name} {error}", "{name} {error}"))
+            })
         };
-        let or_unknown_node = |found: Option<Result<(), String>>, name: &str| {
+        let or_unknown_node = |found: Option<Result<(), Message>>, name: &str| {
             Some(found.unwrap_or_else(|| {
-                Err(localise!("there is no control node {name:?}", "没有控制节点“{name}”"))
+                Err(message!("there is no control node {name:?}", "没有控制节点“{name}”"))
             }))
         };
 
@@ -175,11 +179,11 @@ impl Sites<'_> {
                 let target = self.control_by_name(name);
                 Some(match (target, self.control_plane.leader()) {
                     (None, _) => {
-                        Err(localise!("there is no control node {name:?}", "没有控制节点“{name}”"))
+                        Err(message!("there is no control node {name:?}", "没有控制节点“{name}”"))
                     }
-                    (_, None) => Err(localise!("there is no leader", "没有领导者")),
+                    (_, None) => Err(message!("there is no leader", "没有领导者")),
                     (target, leader) if target == leader => {
-                        Err(localise!("{name} leads already", "{name} 已经是领导者"))
+                        Err(message!("{name} leads already", "{name} 已经是领导者"))
                     }
                     _ => Ok(()),
                 })
@@ -195,7 +199,7 @@ impl Sites<'_> {
                 Some(self.site_by_name(from).and_then(|_| self.site_by_name(to)).map(drop))
             }
             Input::Heal(_) => Some(if network.is_fault_free() {
-                Err(localise!("nothing is cut", "网络没有切断"))
+                Err(message!("nothing is cut", "网络没有切断"))
             } else {
                 Ok(())
             }),
@@ -203,7 +207,7 @@ impl Sites<'_> {
         }
     }
 
-    fn check_delay(&self, slow: &Slow) -> Result<(), String> {
+    fn check_delay(&self, slow: &Slow) -> Result<(), Message> {
         let replica = self
             .control_by_name(&slow.node)
             .and_then(|id| self.control_plane.nodes[id.index()].replica.as_ref());
@@ -211,9 +215,9 @@ impl Sites<'_> {
         match (slow.factor, slow.delay) {
             (None, Some(delay)) if delay != current_delay => Ok(()),
             (None, Some(_)) => {
-                Err(localise!("{} already has that speed", "{} 已经是这个速度", slow.node))
+                Err(message!("{} already has that speed", "{} 已经是这个速度", slow.node))
             }
-            _ => Err(localise!(
+            _ => Err(message!(
                 "{} is a control node: expected a delay, and nothing else",
                 "{} 是控制节点：只需写 delay",
                 slow.node

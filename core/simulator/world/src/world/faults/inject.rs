@@ -17,7 +17,7 @@ use switchyard_consensus::{
     ProtocolParams as _, ProtocolTimer as _, Reads, Request, RequestId, TimerPurpose,
 };
 use switchyard_scenario::{ALL_PEERS, ControlReadMode, Impair, Input};
-use switchyard_text::{Phrase, localise, phrase};
+use switchyard_text::{Message, Phrase, message, phrase};
 use switchyard_trace::trace::{AnySink, EventKind, Site};
 
 /// The request ID of the first read. Proposals have smaller IDs.
@@ -168,17 +168,17 @@ impl Sites<'_> {
         input: &Input,
         network: &Network,
         active_policies: &ActivePolicies,
-    ) -> Option<Result<(), String>> {
+    ) -> Option<Result<(), Message>> {
         let require_exists = |name: &str| match self.control_by_name(name) {
             Some(_) => Ok(()),
-            None => Err(localise!("there is no control node {name:?}", "没有控制节点“{name}”")),
+            None => Err(message!("there is no control node {name:?}", "没有控制节点“{name}”")),
         };
         let require_healthy = |name: &str| match self
             .control_by_name(name)
             .and_then(|id| self.control_plane.nodes[id.index()].replica.as_ref())
         {
             Some(replica) if replica.is_healthy() => Ok(()),
-            Some(_) => Err(localise!("{name} is down or paused", "{name} 已宕机或暂停")),
+            Some(_) => Err(message!("{name} is down or paused", "{name} 已宕机或暂停")),
             None => require_exists(name),
         };
         let require_disk = |name: &str, full: bool, error: Phrase| {
@@ -187,7 +187,7 @@ impl Sites<'_> {
                 .and_then(|id| self.control_plane.nodes[id.index()].replica.as_ref());
             match replica {
                 Some(replica) if replica.disk.full == full => Ok(()),
-                Some(_) => Err(localise!("the disk of {name} {error}", "{name} 的磁盘{error}")),
+                Some(_) => Err(message!("the disk of {name} {error}", "{name} 的磁盘{error}")),
                 None => require_exists(name),
             }
         };
@@ -195,7 +195,7 @@ impl Sites<'_> {
             if self.control_plane.is_replicated() {
                 Ok(())
             } else {
-                Err(localise!("there are no control nodes", "没有控制节点"))
+                Err(message!("there are no control nodes", "没有控制节点"))
             }
         };
         match input {
@@ -203,7 +203,7 @@ impl Sites<'_> {
             Input::Impair(Impair { from, to, .. }) => {
                 Some(self.links_between(from, to, active_policies).map(drop))
             }
-            Input::Drift { node, rate } if !(0.1..=10.0).contains(rate) => Some(Err(localise!(
+            Input::Drift { node, rate } if !(0.1..=10.0).contains(rate) => Some(Err(message!(
                 "a rate of {rate} for {node}: expected 0.1 to 10",
                 "{node} 的时钟速率 {rate}：应为 0.1 到 10"
             ))),
@@ -223,7 +223,7 @@ impl Sites<'_> {
             Input::ReadAs { node, mode: ControlReadMode::Lease }
                 if !self.control_plane.protocol_has_leases() =>
             {
-                Some(require_healthy(node).and(Err(localise!(
+                Some(require_healthy(node).and(Err(message!(
                     "there are no leases: set reads: lease on the control plane",
                     "没有租约可用：控制平面应设为 reads: lease"
                 ))))
@@ -241,41 +241,41 @@ impl Sites<'_> {
     }
 
     /// Checks that the message which the event `message` has sent is on its way.
-    pub(super) fn check_in_flight(&self, message: u64, network: &Network) -> Result<(), String> {
+    pub(super) fn check_in_flight(&self, message: u64, network: &Network) -> Result<(), Message> {
         if network.is_in_flight(Seq(message), self.control_plane) {
             Ok(())
         } else {
-            Err(localise!(
+            Err(message!(
                 "no message that was sent as #{message} is on its way",
                 "没有编号为 #{message} 的在途消息"
             ))
         }
     }
 
-    fn check_lying_disk(&self, name: &str, writes: u32) -> Result<(), String> {
+    fn check_lying_disk(&self, name: &str, writes: u32) -> Result<(), Message> {
         let replica = self
             .control_by_name(name)
             .and_then(|id| self.control_plane.nodes[id.index()].replica.as_ref());
         match replica.map(|replica| replica.disk.unsynced_max()) {
-            None => Err(localise!("there is no control node {name:?}", "没有控制节点“{name}”")),
-            Some(unsynced_max) if unsynced_max == writes && writes == 0 => Err(localise!(
+            None => Err(message!("there is no control node {name:?}", "没有控制节点“{name}”")),
+            Some(unsynced_max) if unsynced_max == writes && writes == 0 => Err(message!(
                 "the disk of {name} already reports its writes correctly",
                 "{name} 的磁盘本来就如实报告"
             )),
             Some(unsynced_max) if unsynced_max == writes => {
-                Err(localise!("the disk of {name} lies already", "{name} 的磁盘已经在谎报写入"))
+                Err(message!("the disk of {name} lies already", "{name} 的磁盘已经在谎报写入"))
             }
             Some(_) => Ok(()),
         }
     }
 
-    fn check_corruption(&self, name: &str, from_end: u32) -> Result<(), String> {
+    fn check_corruption(&self, name: &str, from_end: u32) -> Result<(), Message> {
         let replica = self
             .control_by_name(name)
             .and_then(|id| self.control_plane.nodes[id.index()].replica.as_ref());
         match replica.map(|replica| replica.disk.corruptible_entry(from_end)) {
-            None => Err(localise!("there is no control node {name:?}", "没有控制节点“{name}”")),
-            Some(None) => Err(localise!(
+            None => Err(message!("there is no control node {name:?}", "没有控制节点“{name}”")),
+            Some(None) => Err(message!(
                 "the disk of {name} has no entry to corrupt there",
                 "{name} 的磁盘在该位置没有可损坏的条目"
             )),

@@ -14,7 +14,7 @@ use std::sync::Arc;
 use switchyard_base::ids::{NodeId, ReplicaId, Resources, Seq, Speed};
 use switchyard_consensus::ProtocolParams as _;
 use switchyard_scenario::{Input, NodeSpec, Slow, Submit};
-use switchyard_text::{Phrase, localise, phrase};
+use switchyard_text::{Message, Phrase, message, phrase};
 use switchyard_trace::trace::{AnySink, EventKind, PolicyFamily, Site};
 
 /// The maximum number of workers in a world.
@@ -42,7 +42,7 @@ impl World {
         input: &Input,
         cause: Option<Seq>,
         sink: &mut AnySink<'_>,
-    ) -> Result<(), String> {
+    ) -> Result<(), Message> {
         if self.sites().has_selector(input) {
             let results = self
                 .sites()
@@ -164,7 +164,7 @@ impl World {
         }
     }
 
-    pub(in crate::world) fn check_input(&self, input: &Input) -> Result<(), String> {
+    pub(in crate::world) fn check_input(&self, input: &Input) -> Result<(), Message> {
         if self.sites().has_selector(input) {
             return self.sites().check_selected(input, |expanded| self.check_input(expanded));
         }
@@ -172,7 +172,7 @@ impl World {
     }
 
     /// Checks an input that has only one meaning, and no selector.
-    pub(super) fn check_plain_input(&self, input: &Input) -> Result<(), String> {
+    pub(super) fn check_plain_input(&self, input: &Input) -> Result<(), Message> {
         if let Some(plane) = &self.control_plane.replicated {
             input.check_supported(plane.params.abilities())?;
         }
@@ -196,11 +196,11 @@ impl World {
             let node = self.workers.node_by_name(name)?;
             let worker = &self.workers[node];
             if worker.removed {
-                Err(localise!("{name} was taken out of service", "{name} 已被移除"))
+                Err(message!("{name} was taken out of service", "{name} 已被移除"))
             } else if condition(worker) {
                 Ok(())
             } else {
-                Err(format!("{name} {error}"))
+                Err(message!("{name} {error}", "{name} {error}"))
             }
         };
 
@@ -226,7 +226,7 @@ impl World {
             Input::RemoveNode(name) => require(name, |_| true, Phrase::EMPTY),
             Input::Slow(Slow { node, factor: Some(factor), delay: None }) => {
                 if !(*factor > 0.0 && *factor <= 100.0) {
-                    return Err(localise!(
+                    return Err(message!(
                         "a factor of {factor}: expected more than 0, at most 100",
                         "倍数 {factor}：应大于 0，不超过 100"
                     ));
@@ -234,7 +234,7 @@ impl World {
                 require(node, |worker| worker.up, phrase!("is down", "已宕机"))
             }
             Input::Slow(Slow { node, .. }) => self.workers.node_by_name(node).and_then(|_| {
-                Err(localise!(
+                Err(message!(
                     "{node} is a worker: expected a factor, and nothing else",
                     "{node} 是工作节点：只需写 factor"
                 ))
@@ -245,10 +245,10 @@ impl World {
                     .find(|name| self.workers.contains_name(name));
                 match duplicate_name {
                     Some(name) => {
-                        Err(localise!("there is a node {name} already", "已经有节点 {name}"))
+                        Err(message!("there is a node {name} already", "已经有节点 {name}"))
                     }
                     None if self.workers.len() + spec.count as usize > NODES_MAX => {
-                        Err(localise!("more than {NODES_MAX} nodes", "节点超过 {NODES_MAX} 个"))
+                        Err(message!("more than {NODES_MAX} nodes", "节点超过 {NODES_MAX} 个"))
                     }
                     None => Ok(()),
                 }
@@ -257,19 +257,19 @@ impl World {
             Input::SetQueue(policy)
                 if *policy == policies.queue && is_settled(PolicyFamily::Queue) =>
             {
-                Err(localise!("this queue discipline is already in use", "这个排队规则已在使用"))
+                Err(message!("this queue discipline is already in use", "这个排队规则已在使用"))
             }
             Input::SetBalance(policy)
                 if *policy == policies.balance
                     && is_settled(PolicyFamily::Balance)
                     && !self.extensions.has_canary() =>
             {
-                Err(localise!("this balancer is already in use", "这个负载均衡算法已在使用"))
+                Err(message!("this balancer is already in use", "这个负载均衡算法已在使用"))
             }
             Input::SetPlace(policy)
                 if *policy == policies.place && is_settled(PolicyFamily::Place) =>
             {
-                Err(localise!("this placement rule is already in use", "这个放置规则已在使用"))
+                Err(message!("this placement rule is already in use", "这个放置规则已在使用"))
             }
             Input::SetPlace(policy) => {
                 policies.check_place_policy(policy).map_err(|problem| problem.message)
@@ -277,7 +277,7 @@ impl World {
             Input::SetPredict(policy)
                 if *policy == policies.predict && is_settled(PolicyFamily::Predict) =>
             {
-                Err(localise!("this predictor is already in use", "这个预测算法已在使用"))
+                Err(message!("this predictor is already in use", "这个预测算法已在使用"))
             }
             _ => Ok(()),
         }
@@ -289,14 +289,14 @@ impl World {
         &mut self,
         spec: &NodeSpec,
         copy: u16,
-    ) -> Result<NodeId, String> {
+    ) -> Result<NodeId, Message> {
         if self.workers.len() >= NODES_MAX {
-            return Err(localise!("more than {NODES_MAX} nodes", "节点超过 {NODES_MAX} 个"));
+            return Err(message!("more than {NODES_MAX} nodes", "节点超过 {NODES_MAX} 个"));
         }
         let node = NodeId(self.workers.len() as u16);
         let name: Arc<str> = node_name(spec, copy).unwrap_or_else(|| node.to_string()).into();
         if self.workers.contains_name(&name) {
-            return Err(localise!("there are two nodes named {name:?}", "有两个节点都叫“{name}”"));
+            return Err(message!("there are two nodes named {name:?}", "有两个节点都叫“{name}”"));
         }
 
         let region = self.setup.region(spec.region.as_deref());
@@ -442,12 +442,12 @@ impl World {
 }
 
 impl Workers {
-    fn check_submit(&self, submit: &Submit, setup: &Setup) -> Result<(), String> {
+    fn check_submit(&self, submit: &Submit, setup: &Setup) -> Result<(), Message> {
         let class = setup
             .class_by_name(&submit.class)
-            .ok_or_else(|| localise!("there is no class {:?}", "没有类别“{}”", submit.class))?;
+            .ok_or_else(|| message!("there is no class {:?}", "没有类别“{}”", submit.class))?;
         if submit.count == 0 || submit.count > SUBMIT_MAX {
-            return Err(localise!(
+            return Err(message!(
                 "{} tasks: expected 1 to {SUBMIT_MAX}",
                 "{} 个任务：应为 1 到 {SUBMIT_MAX} 个",
                 submit.count
@@ -460,7 +460,7 @@ impl Workers {
             !worker.removed && worker.host_server.capacity.fits(&attributes.demand)
         };
         if !self.iter().any(fits) {
-            return Err(localise!(
+            return Err(message!(
                 "no node is large enough for such a task",
                 "没有节点放得下这样的任务"
             ));

@@ -13,7 +13,7 @@ use crate::world::timeline::Timeline;
 use crate::world::{Timer, World};
 use switchyard_base::ids::Seq;
 use switchyard_scenario::{Input, Step};
-use switchyard_text::localise;
+use switchyard_text::{Message, message};
 use switchyard_trace::trace::{AnySink, EventKind, Site};
 
 impl World {
@@ -35,7 +35,7 @@ impl World {
         faults
     }
 
-    pub(super) fn check_action(&self, input: &Input) -> Result<(), String> {
+    pub(super) fn check_action(&self, input: &Input) -> Result<(), Message> {
         match input {
             Input::Cancel(_) | Input::Stall(_) => {
                 self.parts.require_resilience()?;
@@ -111,13 +111,13 @@ impl Sites<'_> {
         first: &str,
         second: &str,
         network: &Network,
-    ) -> Result<[Site; 2], String> {
+    ) -> Result<[Site; 2], Message> {
         let from = self.site_by_name(first)?;
         let to = self.site_by_name(second)?;
         if network.is_cut(from, to) || network.is_cut(to, from) {
             Ok([from, to])
         } else {
-            Err(localise!(
+            Err(message!(
                 "the link between {first} and {second} is not cut",
                 "{first} 与 {second} 之间的链路没有切断"
             ))

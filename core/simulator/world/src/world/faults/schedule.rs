@@ -3,7 +3,7 @@
 
 use crate::world::World;
 use switchyard_scenario::{Note, Step};
-use switchyard_text::{message, with_bilingual_error};
+use switchyard_text::message;
 use switchyard_trace::trace::AnySink;
 
 /// The maximum number of skipped steps that get a note (a warning to the user).
@@ -58,8 +58,9 @@ impl World {
             return;
         }
 
-        let outcome = with_bilingual_error(|| self.try_input(&input, None, sink))
-            .and_then(|()| with_bilingual_error(|| self.sites().check_transfer_target(&input)));
+        let outcome = self
+            .try_input(&input, None, sink)
+            .and_then(|()| self.sites().check_transfer_target(&input));
         if let Err(cause) = outcome {
             let reason = message!(
                 "was skipped at {}, because {cause}",

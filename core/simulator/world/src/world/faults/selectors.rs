@@ -7,7 +7,7 @@ use crate::world::control::plane::ControlPlane;
 use crate::world::network::site::Sites;
 use crate::world::setup::Setup;
 use switchyard_scenario::{Input, Selector};
-use switchyard_text::localise;
+use switchyard_text::{Message, message};
 
 impl Sites<'_> {
     /// Returns whether `input` names nodes by a selector.
@@ -23,7 +23,7 @@ impl Sites<'_> {
     /// Expands an input with a selector into inputs that name individual nodes. Returns an error if
     /// a selector matches no node in service.
     #[inline(never)]
-    pub(super) fn expand_selector(&self, input: &Input) -> Result<Vec<Input>, String> {
+    pub(super) fn expand_selector(&self, input: &Input) -> Result<Vec<Input>, Message> {
         if let Input::Partition(groups) = input {
             let mut named = vec![Vec::new(); groups.len()];
             for (names, group) in named.iter_mut().zip(groups) {
@@ -52,8 +52,8 @@ impl Sites<'_> {
     pub(super) fn check_selected(
         &self,
         input: &Input,
-        check: impl Fn(&Input) -> Result<(), String>,
-    ) -> Result<(), String> {
+        check: impl Fn(&Input) -> Result<(), Message>,
+    ) -> Result<(), Message> {
         let mut verdict = Ok(());
         for expanded in self.expand_selector(input)? {
             verdict = check(&expanded);
@@ -96,7 +96,7 @@ impl Sites<'_> {
 
     /// Returns the names of the nodes that `text` refers to in `input`. A text that is not a
     /// selector is returned as it is.
-    fn selected_names(&self, text: &str, input: &Input) -> Result<Vec<String>, String> {
+    fn selected_names(&self, text: &str, input: &Input) -> Result<Vec<String>, Message> {
         let Some(selector) = self.selector(text) else { return Ok(vec![text.to_owned()]) };
         let mut names: Vec<_> = self.selected_workers(text).collect();
         // Control nodes are selected only for faults that apply to them in the same way as to
@@ -108,10 +108,10 @@ impl Sites<'_> {
         match (names.is_empty(), selector) {
             (false, _) => Ok(names),
             (true, Selector::Label(..)) => {
-                Err(localise!("no node has the label {text:?}", "没有节点带有标签“{text}”"))
+                Err(message!("no node has the label {text:?}", "没有节点带有标签“{text}”"))
             }
             (true, Selector::Name(_)) => {
-                Err(localise!("there is no node {text:?}", "没有节点“{text}”"))
+                Err(message!("there is no node {text:?}", "没有节点“{text}”"))
             }
         }
     }

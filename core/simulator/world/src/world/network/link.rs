@@ -15,6 +15,7 @@ use switchyard_base::dist::Sampler;
 use switchyard_base::ids::Seq;
 use switchyard_base::rng::Rng;
 use switchyard_scenario as scenario;
+use switchyard_text::Message;
 use switchyard_trace::trace::{DropReason, MessageKind, Site};
 
 /// Default message latency between all sites when the control plane is replicated.
@@ -136,7 +137,7 @@ pub(in crate::world) struct Network {
 impl Network {
     /// Creates the network. If the control plane is `replicated`, messages are never delivered
     /// instantly.
-    pub fn new(network: &scenario::Network, replicated: bool, seed: u64) -> Result<Self, String> {
+    pub fn new(network: &scenario::Network, replicated: bool, seed: u64) -> Result<Self, Message> {
         let has_effect = replicated
             || network.latency.is_some()
             || network.loss > 0.0

@@ -7,7 +7,7 @@ use crate::world::setup::Setup;
 use crate::world::workers::table::Workers;
 use switchyard_base::ids::{ClassId, ReplicaId};
 use switchyard_scenario::{ALL_PEERS, CLIENT_PREFIX, GATEWAY, SINGLE_CONTROL_NODE};
-use switchyard_text::localise;
+use switchyard_text::{Message, message};
 use switchyard_trace::trace::Site;
 
 /// The sites of a run, for looking up their names, regions and states.
@@ -27,7 +27,7 @@ impl World {
 
 impl Sites<'_> {
     /// Returns the control node, worker, client or gateway called `name`.
-    pub fn site_by_name(&self, name: &str) -> Result<Site, String> {
+    pub fn site_by_name(&self, name: &str) -> Result<Site, Message> {
         if let Some(control) = self.control_by_name(name) {
             return Ok(Site::Control(control));
         }
@@ -44,7 +44,7 @@ impl Sites<'_> {
             None if name == SINGLE_CONTROL_NODE && !self.control_plane.is_replicated() => {
                 Ok(Site::Control(ReplicaId(0)))
             }
-            None => Err(localise!(
+            None => Err(message!(
                 "there is neither a control node nor a worker nor a client {name:?}, and it is \
                  not the gateway",
                 "没有名为“{name}”的控制节点、工作节点或客户端，它也不是网关"
@@ -59,9 +59,9 @@ impl Sites<'_> {
         from: &str,
         to: &str,
         active_policies: &ActivePolicies,
-    ) -> Result<Vec<(Site, Site)>, String> {
+    ) -> Result<Vec<(Site, Site)>, Message> {
         match (from, to) {
-            (ALL_PEERS, ALL_PEERS) => Err(localise!(
+            (ALL_PEERS, ALL_PEERS) => Err(message!(
                 "only one end of a link can be all: name a node at the other",
                 "至少应写明一端，不能两端都是 all"
             )),

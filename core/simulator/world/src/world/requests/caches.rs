@@ -20,7 +20,7 @@ use std::collections::BTreeSet;
 use switchyard_base::clock::{Duration, Time};
 use switchyard_base::ids::{ClassId, NodeId, Seq, TaskId};
 use switchyard_scenario::CacheSpec;
-use switchyard_text::localise;
+use switchyard_text::{Message, message};
 
 /// The cache of one class on one replica.
 #[derive(Clone)]
@@ -236,7 +236,7 @@ fn cache_key(task: TaskId, key: TaskKey) -> u64 {
 
 impl Sites<'_> {
     /// Returns the workers whose caches `flush: name` empties, and the class if `name` is one.
-    pub fn flush_targets(&self, name: &str) -> Result<(Vec<NodeId>, Option<ClassId>), String> {
+    pub fn flush_targets(&self, name: &str) -> Result<(Vec<NodeId>, Option<ClassId>), Message> {
         let class = self.setup.class_by_name(name);
         let mut caches = self.setup.sources.iter().filter(|source| source.cache.is_some());
         if caches.clone().any(|source| Some(source.class) == class) {
@@ -247,7 +247,7 @@ impl Sites<'_> {
         let nodes: Vec<_> =
             names.filter_map(|name| self.workers.node_by_name(&name).ok()).collect();
         if nodes.is_empty() || caches.next().is_none() {
-            return Err(localise!("there is no cache {name:?}", "没有缓存“{name}”"));
+            return Err(message!("there is no cache {name:?}", "没有缓存“{name}”"));
         }
         Ok((nodes, None))
     }

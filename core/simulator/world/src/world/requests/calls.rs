@@ -184,15 +184,17 @@ impl CallOrigin {
 }
 
 /// The link between a call and its caller, which no event has.
-#[doc(hidden)]
 #[derive(Clone, Copy, Debug)]
-#[non_exhaustive]
 pub struct BegunCall {
+    /// The request that the call is.
     pub request: RequestId,
+    /// The attempt that makes the call.
     pub caller: TaskId,
     /// The number of the caller's assignment to a node, during which it made the call.
     pub caller_attempt: u32,
+    /// Whether the caller goes on if the call fails.
     pub is_optional: bool,
+    /// Whether the caller goes on without waiting.
     pub is_async: bool,
 }
 

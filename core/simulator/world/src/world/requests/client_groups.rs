@@ -29,6 +29,7 @@ use switchyard_policies::guard::{Call, Gate, Permit};
 use switchyard_policies::retry::{RetryPolicy, Schedule};
 use switchyard_policies::script::retry::ScriptedRetry;
 use switchyard_scenario::model::Model;
+use switchyard_text::Message;
 use switchyard_trace::trace::{AnySink, ResilienceEvent, Site};
 
 /// Minimum think time of a closed-loop client after a failure. A refusal takes no time, so without
@@ -395,7 +396,7 @@ impl Requests {
         routes: &Routes,
         setup: &Setup,
         timeline: &mut Timeline,
-    ) -> Result<(), String> {
+    ) -> Result<(), Message> {
         let graph = model.call_graph();
         let admission_indices = self.add_admission(&graph.depths, routes, setup);
         let mut call_lists = PlannedCall::lists(model);

@@ -16,7 +16,6 @@ use switchyard_policies::retry::Schedule;
 
 /// The current state of the clients of one task source.
 #[derive(Clone, Copy)]
-#[non_exhaustive]
 pub struct ClientGroupView<'a> {
     world: &'a World,
     state: &'a Requests,
@@ -53,21 +52,18 @@ impl<'a> ClientGroupView<'a> {
     }
 
     /// Returns the guards of the class, or else those of the run.
-    #[doc(hidden)]
     pub fn guard_policies(self) -> &'a [Policy<Guard>] {
         let specific = self.world.setup.sources.get(self.source).and_then(|it| it.guard.as_ref());
         &specific.unwrap_or(&self.world.active_policies.policies.guard).0
     }
 
     /// Returns the admission rules of the class, or else those of the run.
-    #[doc(hidden)]
     pub fn admission_policies(self) -> &'a [Policy<Admit>] {
         let specific = self.world.setup.sources.get(self.source).and_then(|it| it.admit.as_ref());
         &specific.unwrap_or(&self.world.active_policies.policies.admit).0
     }
 
     /// Returns the queue discipline of the class's tier, or else that of the run.
-    #[doc(hidden)]
     pub fn queue_policy(self) -> &'a QueuePolicy {
         let setup = &self.world.setup;
         let specific =
@@ -123,7 +119,6 @@ impl<'a> ClientGroupView<'a> {
     }
 }
 
-#[doc(hidden)]
 impl World {
     /// Returns the clients of each source, if the run has clients that wait for answers.
     pub fn clients(&self) -> impl Iterator<Item = ClientGroupView<'_>> {

@@ -11,11 +11,11 @@ use switchyard_base::ids::{ClassId, TenantId};
 use switchyard_base::order::{Sort as _, sort_by_key};
 use switchyard_scenario::model::{Model, SourceModel};
 use switchyard_scenario::{Arrivals, OnCrash, TaskSpec};
-use switchyard_text::localise;
+use switchyard_text::{Message, message};
 
 impl Setup {
     /// Appends the next source of the workload.
-    pub(super) fn add_source(&mut self, source: SourceModel, model: &Model) -> Result<(), String> {
+    pub(super) fn add_source(&mut self, source: SourceModel, model: &Model) -> Result<(), Message> {
         self.add_tenants_and_keys(source)?;
         let class = self.class_by_name(&source.class).expect("the scenario lists every class");
         let mut attributes =
@@ -81,14 +81,14 @@ impl Setup {
         &positions[start..end]
     }
 
-    fn add_tenants_and_keys(&mut self, source: SourceModel) -> Result<(), String> {
+    fn add_tenants_and_keys(&mut self, source: SourceModel) -> Result<(), Message> {
         for tenant in std::iter::once(&source.tenant)
             .chain(source.tasks.iter().map(|task| &task.tenant))
             .flatten()
         {
             if !self.tenant_ids.contains_key(tenant) {
                 let id = u16::try_from(self.tenants.len())
-                    .map_err(|_| localise!("more than 65535 tenants", "租户超过 65535 个"))?;
+                    .map_err(|_| message!("more than 65535 tenants", "租户超过 65535 个"))?;
                 self.tenant_ids.insert(tenant.clone(), TenantId(id));
                 self.tenants.push(tenant.clone());
             }
@@ -148,7 +148,7 @@ impl Setup {
     }
 }
 
-fn task_generator(source: SourceModel) -> Result<Option<TaskGenerator>, String> {
+fn task_generator(source: SourceModel) -> Result<Option<TaskGenerator>, Message> {
     let Some(arrivals) = source.written().arrivals.as_ref() else { return Ok(None) };
     Ok(Some(TaskGenerator {
         arrivals: ArrivalSampler::new(arrivals)?,
@@ -182,7 +182,7 @@ fn key_count_of(model: &Model<'_>, class: &str) -> u32 {
             None if source.key().is_some() => 0,
             None => inherited[index],
         };
-        if &source.class == class {
+        if source.class == class {
             key_count = key_count.max(count);
         }
         for call in graph.stages[index].iter().flatten().filter(|call| call.probability > 0.0) {

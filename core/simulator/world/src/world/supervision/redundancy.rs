@@ -29,7 +29,6 @@ const ZONE_LABELS: [&str; 2] = ["zone", "topology.kubernetes.io/zone"];
 
 /// The state of one unit of a redundant service.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-#[non_exhaustive]
 pub enum UnitState {
     /// The unit is serving.
     Serving,

@@ -12,7 +12,7 @@ use crate::world::network::site::Sites;
 use crate::world::timeline::Timeline;
 use switchyard_base::ids::{NodeId, Seq, TaskId};
 use switchyard_scenario::ChecksumPolicy;
-use switchyard_text::localise;
+use switchyard_text::{Message, message};
 use switchyard_trace::trace::{AnySink, DiskEvent, Site};
 
 /// The result of one attempt to run a task.
@@ -61,14 +61,14 @@ impl World {
 }
 
 impl Sites<'_> {
-    pub fn check_has_intact_result(&self, name: &str) -> Result<(), String> {
+    pub fn check_has_intact_result(&self, name: &str) -> Result<(), Message> {
         if self
             .control_plane
             .stored_results(self.workers.node_by_name(name)?)
             .iter()
             .all(|result| result.corrupted)
         {
-            Err(localise!(
+            Err(message!(
                 "the disk of {name} has no intact result",
                 "{name} 的磁盘上没有完好的结果"
             ))

@@ -13,7 +13,7 @@ use std::collections::BTreeMap;
 use std::ops::{Index, IndexMut};
 use switchyard_base::clock::Time;
 use switchyard_base::ids::{NodeId, Speed, TaskId};
-use switchyard_text::localise;
+use switchyard_text::{Message, message};
 use switchyard_trace::trace::Site;
 
 /// All workers that a run has had, including the removed ones. A [`NodeId`] indexes a worker, and a
@@ -173,10 +173,10 @@ impl Workers {
     }
 
     /// Returns the ID of the worker called `name`.
-    pub fn node_by_name(&self, name: &str) -> Result<NodeId, String> {
+    pub fn node_by_name(&self, name: &str) -> Result<NodeId, Message> {
         self.index_by_name(name)
             .map(|index| self.by_name[index])
-            .map_err(|_| localise!("there is no node {name:?}", "没有节点“{name}”"))
+            .map_err(|_| message!("there is no node {name:?}", "没有节点“{name}”"))
     }
 
     pub fn is_connected(&self, from: NodeId, to: NodeId, network: &Network) -> bool {

@@ -304,7 +304,7 @@ impl CommitRun {
             from: self.now,
             to: self.now,
             text,
-            tone: Severity::Plain,
+            severity: Severity::Plain,
         });
     }
 
@@ -341,6 +341,6 @@ impl CommitRun {
 
     /// Labels the current moment on `node`. The severity sets the label's colour (its `tone`).
     fn mark(&mut self, node: usize, text: Text, severity: Severity) {
-        self.recording.marks.push(Mark { lane: node, at: self.now, text, tone: severity });
+        self.recording.marks.push(Mark { lane: node, at: self.now, text, severity });
     }
 }
