@@ -156,7 +156,7 @@ pub fn race(options: &Options) -> Result<ExitCode> {
             let race = Race::from_config(scenario, &settings, options.seeds.unwrap_or(1))
                 .with_context(name)?;
             let results = with_progress(|on_progress| {
-                race.run_for_report(&metrics, &goals, options.percentiles, on_progress)
+                race::run_for_report(race, &metrics, &goals, options.percentiles, on_progress)
             })
             .with_context(name)?;
 
@@ -184,7 +184,7 @@ pub fn race(options: &Options) -> Result<ExitCode> {
             );
             let sweep = sweep.with_context(name)?;
             let (curves, passing_seeds) =
-                with_progress(|on_progress| sweep.run_for_report(&goals, on_progress))
+                with_progress(|on_progress| race::sweep_for_report(sweep, &goals, on_progress))
                     .with_context(name)?;
 
             out = output::open(options.output.as_deref())?;

@@ -26,7 +26,7 @@ async fn a_run_is_saved_as_a_database_and_opened_from_it() -> Result<()> {
         let _: bool = page.evaluate(RECORD_DOWNLOADS, vec![]).await?;
         page.type_text("w").await?;
         let (name, _, size, text) = download(page, "save-db").await?;
-        let file = save_run("leader-crash", &scenario.clone().into(), at)
+        let file = save_run("leader-crash", &scenario.clone(), at)
             .map_err(|error| anyhow!("{error:?}"))?;
         ensure!(
             size as usize == file.len() && text == String::from_utf8_lossy(&file),

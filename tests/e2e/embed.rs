@@ -89,7 +89,7 @@ async fn cross_origin_page_shows_and_controls_a_figure_and_receives_its_events()
 
         // The link of the run without the crash replaces the run with it, until the next reset.
         let mut clean = RunLink::from_scenario(builtin::scenario("leader-crash").context("it is built in")?);
-        clean.link.at = Time(2_000_000);
+        clean.at = Time(2_000_000);
         call_figure(page, "act('crash: w1')").await?;
         let varied = call_figure(page, &format!("vary('{}')", clean.encode())).await?["value"].take();
         ensure!(varied["view"]["workers"][0]["health"] == state["view"]["workers"][0]["health"], "{varied}");

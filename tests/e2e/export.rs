@@ -41,7 +41,7 @@ async fn a_saved_figure_is_the_one_that_is_drawn_natively() -> Result<()> {
         let mut session = Session::new(scenario)?;
         session.seek(Time(22_500_000));
         let hash = session.fingerprint().value();
-        let run = link::encode(&session.scenario(), session.inputs(), session.now(), Some(hash));
+        let run = link::encode(session.scenario(), session.inputs(), session.now(), Some(hash));
         page.open(&format!("#{run}")).await?;
         let _: bool = page.evaluate(RECORD_DOWNLOADS, vec![]).await?;
 

@@ -31,7 +31,7 @@ async fn no_text_is_too_small_or_cut_on_a_laptop_or_a_phone() -> Result<()> {
                 let scenario = builtin::scenario(key).expect("the scenario is built in");
                 let at = Time(scenario.until.map_or(u64::MAX, |until| until.0 / 2).min(25_000_000));
                 let mut shared = link::RunLink::from_scenario(scenario);
-                shared.link.at = at;
+                shared.at = at;
                 let show = "const [link, done] = arguments; location.hash = link;
                     addEventListener('hashchange', () => setTimeout(() => requestAnimationFrame(() => done()), 200), { once: true })";
                 page.client.execute_async(show, vec![shared.encode().into()]).await?;

@@ -12,7 +12,8 @@ use std::{
 };
 
 use anyhow::{Context, Result, ensure};
-use switchyard_api::{builtin, exercise::beat, lab::LabInput, link, script::Role};
+use switchyard_api::{builtin, exercise::beat, link, script::Role};
+use switchyard_laboratory::LabInput;
 use switchyard_view::embed::EmbedOptions;
 use switchyard_view::own_raft::RaftAddress;
 use switchyard_view::story;

@@ -49,7 +49,7 @@ async fn a_paused_page_writes_and_paints_nothing() -> Result<()> {
 async fn a_paused_map_of_workers_writes_and_paints_nothing() -> Result<()> {
     with_page("a_paused_map_of_workers_writes_and_paints_nothing", async |page| {
         let mut scenario = builtin::scenario("playground").context("the scenario is built in")?;
-        scenario = cost::scale_to_workers(&scenario, 1_000);
+        scenario = cost::scale_to_workers(scenario, 1_000);
         page.open(&format!("#{}", link::encode(&scenario, &[], Time(2_000_000), None))).await?;
         page.find("field").await?;
         page.find("message").await?;

@@ -65,7 +65,7 @@ async fn a_figure_with_a_link_to_a_built_in_scenario_runs_in_the_small_program()
         prepare(page).await?;
         let mut link =
             RunLink::from_scenario(builtin::scenario("leader-crash").context("built in")?);
-        link.link.at = Time(2_000_000);
+        link.at = Time(2_000_000);
         open_figure(page, json!({ "scenario": link.encode() })).await?;
         expect_program(page, SMALL).await?;
         ensure_downloads(page, &["small"]).await
@@ -199,7 +199,7 @@ async fn the_menu_hands_over_the_story_at_its_step() -> Result<()> {
 #[tokio::test]
 async fn a_host_does_not_notice_that_its_command_has_started_the_playground() -> Result<()> {
     let mut variant = RunLink::from_scenario(builtin::scenario("convoy-fcfs").context("built in")?);
-    variant.link.at = Time(2_000_000);
+    variant.at = Time(2_000_000);
     let commands = [
         ("act", "set_balance: {power_of_d_choices: {choices: 2}}".to_owned()),
         ("vary", variant.encode()),

@@ -28,7 +28,7 @@ fn link_and_fingerprints() -> Result<(String, [String; 2])> {
     session.seek(Time(4_000_000));
     let start_fingerprint = session.fingerprint();
     let run = link::encode(
-        &session.scenario(),
+        session.scenario(),
         session.inputs(),
         session.now(),
         Some(start_fingerprint.value()),

@@ -123,13 +123,20 @@ static LINKS: LazyLock<Vec<String>> = LazyLock::new(|| {
 /// characters, and correctly encoded links with mutated content.
 fn fragment() -> impl Strategy<Value = String> {
     let contents: Vec<_> = LINKS.iter().map(|link| decode_link_content(link)).collect();
+    let stored: Vec<serde_json::Value> =
+        serde_json::from_str(include_str!("../stored/0.1.4/links.json")).expect("it is JSON");
+    let stored = stored.iter().filter_map(|entry| entry["link"].as_str());
+    let v2_contents: Vec<_> =
+        stored.filter(|link| link.starts_with("v2.")).map(decode_link_content).collect();
+
     prop_oneof![
         1 => any::<String>(),
-        1 => "#?v[0-3]\\.[0-9]{1,4}\\.[-_A-Za-z0-9]{0,60}",
+        1 => "#?v[0-4]\\.[0-9]{1,4}\\.[-_A-Za-z0-9]{0,60}",
         2 => mutated_text(LINKS.clone()),
-        4 => mutated_json(contents.clone()).prop_map(|content| encode_link("v2", &content.to_string())),
+        4 => mutated_json(contents.clone()).prop_map(|content| encode_link("v3", &content.to_string())),
+        1 => mutated_json(v2_contents).prop_map(|content| encode_link("v2", &content.to_string())),
         1 => mutated_json(contents.clone()).prop_map(|content| encode_link("v1", &content.to_string())),
-        1 => mutated_text(contents.iter().map(ToString::to_string).collect()).prop_map(|text| encode_link("v2", &text)),
+        1 => mutated_text(contents.iter().map(ToString::to_string).collect()).prop_map(|text| encode_link("v3", &text)),
     ]
 }
 

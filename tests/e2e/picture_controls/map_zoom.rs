@@ -70,7 +70,7 @@ async fn a_pinch_zooms_the_map_and_not_the_page() -> Result<()> {
 
 async fn open_map(page: &Page, device: Device) -> Result<Visitor<'_>> {
     let playground = builtin::scenario("playground").context("the scenario is built in")?;
-    let scenario = cost::scale_to_workers(&playground, WORKER_COUNT);
+    let scenario = cost::scale_to_workers(playground, WORKER_COUNT);
     let visitor = Visitor::new(page, device).await?;
     page.open(&format!("#{}", link::encode(&scenario, &[], Time(500_000), None))).await?;
     expect_shown(&visitor, WORKER_COUNT).await?;

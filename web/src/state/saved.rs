@@ -104,15 +104,14 @@ impl ClosedTab {
 }
 
 impl SavedRun {
-    /// Creates the metadata for `run_link`.
-    pub fn new(run_link: &RunLink, id: String, name: &str, now_ms: u64) -> Self {
-        let link = &run_link;
+    /// Creates the metadata for `link`.
+    pub fn new(link: &RunLink, id: String, name: &str, now_ms: u64) -> Self {
         let branch_ends = link.tree.branches.iter().map(|branch| branch.known_until);
         Self {
             id,
             name: truncate(name, NAME_MAX),
             title: truncate(&title_of(&link.scenario), TITLE_MAX),
-            builtin: builtin_key(run_link).map(str::to_owned),
+            builtin: builtin_key(link).map(str::to_owned),
             saved_at_ms: now_ms,
             at: link.at,
             length: branch_ends.fold(link.at, Time::max),
@@ -205,11 +204,10 @@ pub fn unique_name(requested: &str, existing: &[SavedRun]) -> String {
 
 /// Returns whether the run has state that cannot be found elsewhere: manual changes, a custom
 /// scenario or lanes (sets of policies that are compared side by side).
-pub fn has_user_changes(run_link: &RunLink) -> bool {
-    let link = &run_link;
+pub fn has_user_changes(link: &RunLink) -> bool {
     let is_untouched =
         link.tree.branches.len() == 1 && link.tree == BranchTree::single_branch(Vec::new());
-    !is_untouched || !link.lanes.is_empty() || builtin_key(run_link).is_none()
+    !is_untouched || !link.lanes.is_empty() || builtin_key(link).is_none()
 }
 
 /// Returns the title of `scenario`. A table of jobs is named after its first rows, such as

@@ -148,6 +148,8 @@ impl Scenario {
                 source.calls.take_if(|calls| calls.is_empty());
                 source.nodes.take_if(|nodes| nodes.is_empty());
             }
+            // A source with a tier has one client by default. Its text states this, and the keys of
+            // stored drafts and sweeps are hashes of that text.
             if source.has_tier_clients() && !source.has_client_keys() {
                 source.clients = Some(1);
             }

@@ -224,7 +224,7 @@ fn adapt_to_run(mut exercise: Exercise, scenario: &Scenario) -> Option<Exercise>
 /// # Errors
 /// Returns an error if `text` is not a valid exercise.
 pub fn read(key: &'static str, text: &str) -> Result<Exercise, Message> {
-    ExerciseFile::parse(text)?.to_rules(key, builtin::SCENARIOS)
+    ExerciseFile::parse(text)?.to_exercise(key, builtin::SCENARIOS)
 }
 
 /// An event sink that collects the event categories of the current step and the fingerprint of the
@@ -342,10 +342,6 @@ fn consecutive_seeds(first: u64, count: u32) -> Vec<u64> {
 
 /// Returns the name of `input` in a scenario's script.
 fn input_name(input: &Input) -> String {
-    // Stored exercises allow a flush by listing `cancel`.
-    if matches!(input, Input::Flush(_)) {
-        return "cancel".to_owned();
-    }
     match serde_json::to_value(input) {
         Ok(serde_json::Value::Object(fields)) => fields.keys().next().cloned().unwrap_or_default(),
         Ok(serde_json::Value::String(name)) => name,

@@ -130,7 +130,6 @@ impl RunLink {
     ///
     /// # Errors
     /// Returns an error if the scenario is invalid, or if the link's time is not reached.
-    #[doc(hidden)]
     pub fn open_within(
         self,
         steps_max: u64,

@@ -57,6 +57,8 @@ pub use notation::{
     settings_from_policies, settings_from_protocols,
 };
 pub use setting::{LANE_COUNT_RANGE, Lane, RaceError, SEED_COUNT_RANGE, Setting, lanes};
+#[cfg(not(target_arch = "wasm32"))]
+pub use sweep::sweep_for_report;
 pub use sweep::{DEFAULT_LOAD_COUNT, Sweep, loads_between, parse_loads};
 pub use table::{FirstDifference, PairedComparison, Row, Table};
 pub use work::{WorkCounts, shortfalls};
@@ -154,35 +156,6 @@ impl Race {
         self.run_all_seeds(&[], &Goals::default(), false, on_progress)
     }
 
-    /// Runs the race like [`Race::run_to_end`], and returns all that a report needs: the `goals`,
-    /// the standard metrics and the `added` ones, optionally with percentiles over the seeds.
-    #[doc(hidden)]
-    #[cfg(not(target_arch = "wasm32"))]
-    pub fn run_for_report(
-        self,
-        added: &[ComparedMetric],
-        goals: &Goals,
-        has_percentiles: bool,
-        on_progress: &(dyn Fn(f64) + Sync),
-    ) -> Result<Table, RaceError> {
-        let mut harms = hidden_harm::metrics(&Model::new(&self.lanes[0].scenario));
-        harms.retain(|harm| added.iter().all(|metric| metric.key() != harm.key()));
-        let metrics = [added, &harms].concat();
-        let mut results = self.run_all_seeds(&metrics, goals, has_percentiles, on_progress)?;
-
-        // The formats for programs get no rows that the user did not ask for.
-        results.harm_rows = results.rows.split_off(results.rows.len() - harms.len());
-        results.harm_rows.retain(MetricRow::is_nonzero);
-        for row in &mut results.harm_rows {
-            row.is_requested = false;
-        }
-
-        if self.seeds == 1 {
-            results.seed_effect = seed_effect::measure(&self.lanes);
-        }
-        Ok(results)
-    }
-
     #[cfg(not(target_arch = "wasm32"))]
     fn run_all_seeds(
         &self,
@@ -246,4 +219,35 @@ impl Race {
     pub fn table(&self) -> Table {
         Table::new(&self.lanes, &self.outcomes)
     }
+}
+
+/// Runs `race` like [`Race::run_to_end`], and returns all that a report needs: the `goals`,
+/// the standard metrics and the `added` ones, optionally with percentiles over the seeds.
+///
+/// # Errors
+/// Returns an error if a run fails.
+#[cfg(not(target_arch = "wasm32"))]
+pub fn run_for_report(
+    race: Race,
+    added: &[ComparedMetric],
+    goals: &Goals,
+    has_percentiles: bool,
+    on_progress: &(dyn Fn(f64) + Sync),
+) -> Result<Table, RaceError> {
+    let mut harms = hidden_harm::metrics(&Model::new(&race.lanes[0].scenario));
+    harms.retain(|harm| added.iter().all(|metric| metric.key() != harm.key()));
+    let metrics = [added, &harms].concat();
+    let mut results = race.run_all_seeds(&metrics, goals, has_percentiles, on_progress)?;
+
+    // The formats for programs get no rows that the user did not ask for.
+    results.harm_rows = results.rows.split_off(results.rows.len() - harms.len());
+    results.harm_rows.retain(MetricRow::is_nonzero);
+    for row in &mut results.harm_rows {
+        row.is_requested = false;
+    }
+
+    if race.seeds == 1 {
+        results.seed_effect = seed_effect::measure(&race.lanes);
+    }
+    Ok(results)
 }

@@ -284,7 +284,9 @@ impl Session {
     /// # Errors
     /// Returns an error if the input would be rejected, with the reason.
     pub fn check_input(&self, input: &Input) -> Result<(), ActionRejected> {
-        self.snapshot.world.validate_input(input).map_err(ActionRejected)
+        let mut input = input.clone();
+        self.scenario().resolve(&mut input);
+        self.snapshot.world.validate_input(&input).map_err(ActionRejected)
     }
 
     /// Returns the time up to which the current branch has been simulated, which is the end of the

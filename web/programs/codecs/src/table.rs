@@ -29,7 +29,7 @@ pub fn read_sheet(bytes: &[u8], prefers_history: bool) -> Result<Option<Sheet>, 
         table.as_ref().map_or(bytes, |table| table.text.as_bytes()),
     )?;
     Ok(table.map(|table| Sheet {
-        note: table.chosen_sheet.as_deref().map(sheet_note),
+        note: table.chosen_sheet.as_deref().map(|name| sheet_note(name).to_string()),
         is_history: table.is_history,
         text: table.text,
     }))

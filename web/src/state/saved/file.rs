@@ -245,7 +245,7 @@ mod tests {
             text in prop_oneof![
                 any::<String>(),
                 "\\{\"switchyard-runs\":[0-9]{1,2},\"runs\":\\[[a-z{}\",:0-9.]{0,60}\\]\\}",
-                "v[12]\\.[0-9]{1,3}\\.[A-Za-z0-9_-]{0,40}",
+                "v[1-3]\\.[0-9]{1,3}\\.[A-Za-z0-9_-]{0,40}",
             ],
         ) {
             let (runs, problems) = read("x.switchyard", text.as_bytes());

@@ -26,7 +26,7 @@ pub fn move_label(lang: Lang, input: &Input) -> String {
                 Input::Submit(_) | Input::Write(_) => "submit",
                 Input::Heal(_) => "heal",
                 Input::Drop(_) => "drop",
-                Input::Stall(_) => "delay",
+                Input::DelayMessage { .. } => "delay",
                 Input::RemoveNode(_) => "remove_node",
                 Input::SetQueue(_) => "set_queue",
                 Input::SetBalance(_) => "set_balance",
@@ -103,4 +103,23 @@ pub fn erased_entries(frame: &Frame, lang: Lang) -> Option<String> {
         |event: &&Event| EventCategories::from_event(event).contains(EventCategory::Overwrite);
     let event = trace.until(frame.view.next).rev().find(erases)?;
     Some(super::past::dated_event(frame, lang, event))
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+    use switchyard_api::scenario::from_text;
+
+    #[test]
+    fn a_move_has_the_label_of_its_kind() {
+        for (kind, json) in [
+            ("delay", r#"{"stall": {"node": "message/7", "for": "1s"}}"#),
+            ("set_queue", r#"{"set_queue": "sjf"}"#),
+            ("heal", r#"{"heal": "all"}"#),
+        ] {
+            let input: Input = from_text(json).unwrap();
+            let label = Lang::En.translate(allowed_input_label(kind).unwrap());
+            assert_eq!(move_label(Lang::En, &input), label);
+        }
+    }
 }

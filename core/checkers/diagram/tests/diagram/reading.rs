@@ -254,9 +254,8 @@ fn truncated_file_gives_a_recording_or_an_error_within_it() {
 #[test]
 fn selection_chooses_execution_and_pattern_and_skipped_lines_are_reported() {
     let log = "=== one ===\nfirst@a@{\"a\":1}\nnoise\n=== two ===\nsecond@a@{\"a\":1}";
-    let mut selection = LogSelection::default();
-    selection.execution = 1;
-    selection.pattern = Some("(?<event>.*)@(?<host>.*)@(?<clock>.*)".to_owned());
+    let pattern = Some("(?<event>.*)@(?<host>.*)@(?<clock>.*)".to_owned());
+    let mut selection = LogSelection { execution: 1, pattern };
     let caption = JudgedRecording::new(read_with(log, &selection).unwrap(), None)
         .unwrap()
         .caption(Language::En);

@@ -13,8 +13,8 @@ const CUT_PREFIX: &str = "cut/";
 const LINK_SEPARATOR: &str = "<->";
 const SCRIPTED_FAULTS: &str = "script/faults";
 
-// Format 1 does not distinguish `flush: get` from `cancel: cache/get`, nor `set_load` from
-// `cancel: load/150%`. Stored scenarios and links have either form for either meaning.
+// Stored scenarios and links may have `cancel: cache/get` for `flush: get`, and `cancel: load/150%`
+// for `set_load`, or the other way round.
 const CACHE_PREFIX: &str = "cache/";
 const LOAD_PREFIX: &str = "load/";
 

@@ -64,7 +64,7 @@ impl Assignment {
         let (key, text) =
             tables.iter().copied().flatten().find(|(entry_key, _)| *entry_key == key)?;
         let file = ExerciseFile::parse(text).ok()?;
-        let exercise = file.to_rules(key, builtin::scenarios()).ok()?;
+        let exercise = file.to_exercise(key, builtin::scenarios()).ok()?;
         let level = Level::new(&file, &exercise.scenario).ok()?;
         let mut assignment = Self { level, ..Self::from_parts(exercise, file) };
         // `write` is the role (kind of policy) of the script that the student must write.
@@ -183,7 +183,7 @@ impl Assignment {
     /// Returns an error if `file` is invalid or exceeds a limit.
     pub fn new(mut file: ExerciseFile) -> Result<Self, Message> {
         custom::normalize_and_check(&mut file)?;
-        let exercise = file.to_rules(CUSTOM_KEY, builtin::scenarios())?;
+        let exercise = file.to_exercise(CUSTOM_KEY, builtin::scenarios())?;
         let scenario = &exercise.scenario;
         let coding =
             file.write.map(|role| CodeExerciseRules::new(role, &file, scenario)).transpose()?;

@@ -75,7 +75,7 @@ pub(super) fn find_version(key: &str, version: u32) -> Option<Exercise> {
 
 fn read(key: &'static str, text: &str, scenarios: &[(&str, &str)]) -> Exercise {
     ExerciseFile::parse(text)
-        .and_then(|file| file.to_rules(key, scenarios))
+        .and_then(|file| file.to_exercise(key, scenarios))
         .expect("a test reads every exercise")
 }
 

@@ -11,7 +11,7 @@ use switchyard_trace::predicate::Predicate;
 impl ExerciseFile {
     /// Builds the exercise's rules. `scenarios` holds the key and source of each scenario that the
     /// file may refer to.
-    pub(super) fn to_rules(
+    pub(super) fn to_exercise(
         &self,
         key: &'static str,
         scenarios: &[(&str, &str)],

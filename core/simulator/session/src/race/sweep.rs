@@ -159,49 +159,7 @@ impl Sweep {
     /// Returns an error if a lane cannot be run at some load.
     #[cfg(not(target_arch = "wasm32"))]
     pub fn run_to_end(self, on_progress: &(dyn Fn(f64) + Sync)) -> Result<Curves, RaceError> {
-        self.run_for_report(&Goals::default(), on_progress).map(|(curves, _)| curves)
-    }
-
-    /// Runs the sweep like [`Sweep::run_to_end`], and also returns the number of seeds that meet
-    /// all `goals`, by load and then by lane. Without goals, the list of loads is empty.
-    #[doc(hidden)]
-    #[cfg(not(target_arch = "wasm32"))]
-    pub fn run_for_report(
-        mut self,
-        goals: &Goals,
-        on_progress: &(dyn Fn(f64) + Sync),
-    ) -> Result<(Curves, Vec<Vec<u32>>), RaceError> {
-        let lanes = &self.lanes;
-        let rhos = &self.rhos;
-        let seeds = self.curves.seeds;
-        let execute_run = |run: usize, on_progress: &dyn Fn(f64)| {
-            let mut world = create_world(lanes, rhos, seeds, run)?;
-            while !world.run_with_step_limit(Time::NEVER, super::PROGRESS_STEPS, &mut ()) {
-                on_progress(progress_of(&world, &lanes[run % lanes.len()].scenario));
-            }
-            let meets_goals = !goals.is_empty()
-                && goals.check(&world.view(), &world).iter().all(|goal| goal.is_met());
-            outcome(&world, &lanes[run % lanes.len()]).map(|outcome| (outcome, meets_goals))
-        };
-        let outcomes = super::parallel::run_all(
-            rhos.len() * seeds as usize * lanes.len(),
-            execute_run,
-            on_progress,
-        )?;
-
-        self.run = 0;
-        self.curves.points.clear();
-        let lane_count = self.lanes.len();
-        let mut passing_seeds = vec![vec![0; lane_count]; self.rhos.len()];
-        for (outcome, meets_goals) in outcomes {
-            let lane = self.run % lane_count;
-            passing_seeds[self.run / (lane_count * seeds as usize)][lane] += u32::from(meets_goals);
-            self.record_outcome(outcome);
-        }
-        if goals.is_empty() {
-            passing_seeds.clear();
-        }
-        Ok((self.curves(), passing_seeds))
+        sweep_for_report(self, &Goals::default(), on_progress).map(|(curves, _)| curves)
     }
 
     /// Returns the finished fraction of the sweep, from 0 to 1.
@@ -237,6 +195,50 @@ impl Sweep {
         }
         self.run += 1;
     }
+}
+
+/// Runs `sweep` like [`Sweep::run_to_end`], and also returns the number of seeds that meet
+/// all `goals`, by load and then by lane. Without goals, the list of loads is empty.
+///
+/// # Errors
+/// Returns an error if a run fails.
+#[cfg(not(target_arch = "wasm32"))]
+pub fn sweep_for_report(
+    mut sweep: Sweep,
+    goals: &Goals,
+    on_progress: &(dyn Fn(f64) + Sync),
+) -> Result<(Curves, Vec<Vec<u32>>), RaceError> {
+    let lanes = &sweep.lanes;
+    let rhos = &sweep.rhos;
+    let seeds = sweep.curves.seeds;
+    let execute_run = |run: usize, on_progress: &dyn Fn(f64)| {
+        let mut world = create_world(lanes, rhos, seeds, run)?;
+        while !world.run_with_step_limit(Time::NEVER, super::PROGRESS_STEPS, &mut ()) {
+            on_progress(progress_of(&world, &lanes[run % lanes.len()].scenario));
+        }
+        let meets_goals = !goals.is_empty()
+            && goals.check(&world.view(), &world).iter().all(|goal| goal.is_met());
+        outcome(&world, &lanes[run % lanes.len()]).map(|outcome| (outcome, meets_goals))
+    };
+    let outcomes = super::parallel::run_all(
+        rhos.len() * seeds as usize * lanes.len(),
+        execute_run,
+        on_progress,
+    )?;
+
+    sweep.run = 0;
+    sweep.curves.points.clear();
+    let lane_count = sweep.lanes.len();
+    let mut passing_seeds = vec![vec![0; lane_count]; sweep.rhos.len()];
+    for (outcome, meets_goals) in outcomes {
+        let lane = sweep.run % lane_count;
+        passing_seeds[sweep.run / (lane_count * seeds as usize)][lane] += u32::from(meets_goals);
+        sweep.record_outcome(outcome);
+    }
+    if goals.is_empty() {
+        passing_seeds.clear();
+    }
+    Ok((sweep.curves(), passing_seeds))
 }
 
 /// Creates the world for the run with index `run`.

@@ -6,7 +6,7 @@ use switchyard_scenario::Scenario;
 use switchyard_session::export;
 use switchyard_session::race::{
     ComparedMetric, RACE_METRICS, Race, Setting, Sweep, Table, TurnaroundStatistic, combine_axes,
-    parse_axis,
+    parse_axis, run_for_report,
 };
 
 /// A cluster in which a node with an outdated log stands for election.
@@ -115,7 +115,7 @@ fn every_requested_metric_has_one_row() {
     let (scenario, settings) = parse(SLOW_RETRIES, "queue=fcfs,sjf");
     let requested: Vec<_> = RACE_METRICS.iter().map(ComparedMetric::Standard).collect();
     let race = Race::from_config(&scenario, &settings, 1).unwrap();
-    let results = race.run_for_report(&requested, &Default::default(), false, &|_| ()).unwrap();
+    let results = run_for_report(race, &requested, &Default::default(), false, &|_| ()).unwrap();
     assert_eq!(results.rows().len(), RACE_METRICS.len());
 
     let text = export::race::text(&scenario, &results);

@@ -432,10 +432,7 @@ fn damaged_link_gives_a_specific_error() {
     assert_eq!(error(half), expected);
 
     assert_eq!(error("#"), "there is no run in this link: expected #v3. and what follows");
-    assert_eq!(
-        error("#v3.3.abc"),
-        "the link is of format \"v3\", and this program reads v1 and v2"
-    );
+    assert_eq!(error("#v4.3.abc"), "the link is of format \"v4\", and this program reads v1 to v3");
     assert_eq!(error("#v1.3"), "the link ends after 4 characters, before its content");
     assert_eq!(
         error("#v1.4.AAAA"),
