@@ -64,7 +64,7 @@ fn predicate_errors_are_in_the_selected_language() {
     for (text, expected) in
         [("queue of w3 >", "应为数或指标"), ("two leaders ?", "这里的“?”没有意义")]
     {
-        let error = with_language(Language::Zh, || Predicate::parse(text).unwrap_err().message);
+        let error = with_language(Language::Zh, || Predicate::parse(text).unwrap_err().to_string());
         assert!(error.contains(expected), "{error}");
     }
 }

@@ -51,7 +51,6 @@ fn keys_survive_files_overrides_links_and_databases() {
     let (opened, divergence) = RunLink::decode(&text).unwrap().open().unwrap();
     assert_eq!(opened.scenario(), &scenario);
     assert_eq!(divergence, None);
-    assert!(RunLink::decode(&text).is_err());
 }
 
 #[test]
@@ -232,7 +231,7 @@ fn a_scale_up_of_900_percent_takes_2_replicas_to_20() {
             up: {policies: [{by: 1, per: 60s}, {by: 900%, per: 60s}]}}]},
         expect: {autoscalers.web.replicas: 20}}";
     let folder = TestFolder::new("large-scale-up");
-    let mut scenario = Scenario::parse(text).unwrap();
+    let scenario = Scenario::parse(text).unwrap();
     folder.write("scale.yaml", &scenario.to_yaml());
     folder.run_ok("run scale.yaml");
     let link = RunLink::from_session(&Session::new(scenario.clone()).unwrap()).encode();
@@ -240,10 +239,6 @@ fn a_scale_up_of_900_percent_takes_2_replicas_to_20() {
     let (_, summary, _) =
         folder.run(&format!("run {link} --set autoscale.services.0.up.policies.1.by=300%"));
     assert!(summary.contains("8, expected 20"), "{summary}");
-
-    scenario.autoscale = None;
-    scenario.expect.clear();
-    assert_eq!(scenario.check().unwrap_err().path, "autoscale.services.0.up.policies.1");
 }
 
 #[test]

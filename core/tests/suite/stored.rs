@@ -54,7 +54,8 @@ fn links_open_to_their_scenarios_and_inputs() {
             let Some(branches) = branches else { continue };
             assert_eq!(run.tree.branches.len(), branches.len(), "{name}");
             for (branch, inputs) in run.tree.branches.iter().zip(branches) {
-                let inputs: Vec<Step> = from_text(&inputs.to_string()).unwrap();
+                let mut inputs: Vec<Step> = from_text(&inputs.to_string()).unwrap();
+                scenario.resolve_all(&mut inputs);
                 assert_eq!(branch.inputs, inputs, "{name}");
             }
         }

@@ -3622,7 +3622,17 @@ export type Input =
    * Corrupts the results on the named worker's disk; needs `disks.results`. The worker reads them when
    * it restarts.
    */
-  | { corrupt_results: string };
+  | { corrupt_results: string }
+  /**
+   * Empties the caches of a class, or else those on a worker, a group, a region or the workers with a
+   * label.
+   */
+  | { flush: string }
+  /**
+   * Scales the arrival rate of sources, and leaves the sizes of their tasks alone. Cycles and the rows
+   * of a table keep their times, and bursts their mean lengths.
+   */
+  | { set_load: LoadChange };
 
 /** A safety property. */
 export type Invariant =

@@ -336,6 +336,8 @@ fn read_rows(
 
     slurm::rank_priorities(&mut tasks, &priorities);
     resolve_predecessors(&mut tasks, &ids);
+    // The list lives as long as the run, and up to half of it would be spare.
+    tasks.shrink_to_fit();
     Ok(Rows { tasks, starts })
 }
 

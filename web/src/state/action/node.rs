@@ -12,7 +12,6 @@ use switchyard_api::program;
 use switchyard_api::scenario::{ALL_PEERS, GATEWAY, Impair, Input, LEADER, MembershipMethod, Slow};
 use switchyard_api::view::{ControlView, Health, WorkerView};
 use switchyard_api::world::Parts;
-use switchyard_text::with_language;
 use switchyard_view::balance_controls::like_first_worker;
 use switchyard_view::frame::Frame;
 use switchyard_view::text::{Lang, Text};
@@ -169,9 +168,9 @@ pub fn input_command(frame: &Frame, lang: Lang, input: Input) -> Result<Command,
         return Ok(Command::ApplyInput(input));
     }
 
-    match with_language(lang, || frame.session().check_input(&input)) {
+    match frame.session().check_input(&input) {
         Ok(()) => Ok(Command::ApplyInput(input)),
-        Err(rejected) => Err(rejected.0.into()),
+        Err(rejected) => Err(rejected.0.get(lang).to_owned()),
     }
 }
 

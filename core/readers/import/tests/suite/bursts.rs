@@ -140,12 +140,13 @@ fn every_job_of_a_periodic_task_waits_for_its_predecessor() {
 }
 
 #[test]
-fn a_result_that_cannot_hold_io_bursts_is_refused() {
+fn every_reader_of_a_table_keeps_io_bursts() {
     let table = "name,burst\nA,1 (3) 2\n";
-    for error in [
-        open("tasks.csv", table.as_bytes()).unwrap_err(),
-        switchyard_import::table::read(table).unwrap_err(),
+    for tasks in [
+        open("tasks.csv", table.as_bytes()).unwrap().scenario.workload.remove(0).tasks,
+        switchyard_import::table::read(table).unwrap().tasks,
     ] {
-        assert!(error.message.starts_with("the table has I/O bursts"), "{error}");
+        let [burst] = &tasks[0].io_bursts[..] else { panic!("{tasks:?}") };
+        assert_eq!([burst.after.as_secs_f64(), burst.length.as_secs_f64()], [1.0, 3.0]);
     }
 }

@@ -2,7 +2,7 @@
 
 use switchyard_scenario::model::Model;
 use switchyard_scenario::{Binding, CallGraph, Scenario, ScenarioError, Selector, Tiers};
-use switchyard_text::{Language, with_language};
+use switchyard_text::Language;
 
 const SHOP: &str = "
 version: 1
@@ -210,8 +210,7 @@ fn a_bad_setting_is_refused_at_its_path_in_both_languages() {
         assert_eq!(error.path, full_path(path), "{overrides}: {error}");
         assert!(error.message.contains(text), "{overrides}: {error}");
 
-        let chinese = with_language(Language::Zh, || shop_with(overrides).unwrap_err());
-        assert_ne!(chinese.message, error.message);
+        assert_ne!(error.message.get(Language::Zh), error.message.english());
     }
 }
 

@@ -350,7 +350,7 @@ pub const RACE_METRICS: &[RaceMetric] = &[
         Some(m.probe?.lost as f64)
     }),
     metric("probe_broken", "safety violations", Unit::Count, BetterDirection::Less, |m, _| {
-        Some(m.probe?.has_violation.into())
+        Some(m.probe?.broken.into())
     }),
     metric("clients_recovered", "recovered", Unit::Share, BetterDirection::More, |m, _| {
         Some(m.clients()?.has_recovered().into())

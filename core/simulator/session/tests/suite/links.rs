@@ -13,7 +13,7 @@ use switchyard_session::session::BranchTree;
 
 /// A scenario that accepts most of the [`OVERRIDES`] and [`INPUTS`].
 const TIERS: &str = "{version: 1, until: 1m, nodes: [{name: app, count: 2, cpu: 4}],
-  services: [{name: web, replicas: 1}],
+  services: [{name: web, replicas: 1, requests: {cpu: 1}}],
   autoscale: {services: [{service: web, class: web, max: 4, target: 70,
     up: {policies: [{by: 100%, per: 15s}]}}]},
   workload: [
@@ -151,21 +151,17 @@ fn the_additions_of_format_2_replace_the_approximations() {
 
 #[test]
 fn a_key_that_format_2_omits_from_a_builtin_scenario_stays_removed() {
-    let has_threads = |scenario: &Scenario| scenario.workload.iter().any(|it| it.threads.is_some());
-    let mut checked = 0;
-    for (key, text) in builtin::SCENARIOS.iter().filter(|(_, text)| text.contains("threads:")) {
-        // Without its second part, a scenario may be invalid, and no such link was written.
-        let Ok(link) = open_format_2(&json!({"builtin": key})) else { continue };
-        assert!(has_threads(&Scenario::parse(text).unwrap()), "{key}");
-        assert!(!has_threads(&link.scenario), "{key}");
-        checked += 1;
-    }
-    assert!(checked > 0);
+    let has_cache = |scenario: &Scenario| scenario.workload.iter().any(|it| it.cache.is_some());
+    assert!(has_cache(&builtin::scenario("cache-stampede").unwrap()));
+
+    let link = open_format_2(&json!({"builtin": "cache-stampede"})).unwrap();
+    assert!(!has_cache(&link.scenario));
 }
 
 #[test]
 fn additions_for_a_missing_source_are_refused() {
-    let payload = json!({"builtin": "convoy-fcfs", "additions": {"workload": [{}, {"pool": 1}]}});
+    let payload =
+        json!({"builtin": "convoy-fcfs", "additions": {"workload": [{}, {}, {}, {"pool": 1}]}});
     assert!(open_format_2(&payload).unwrap_err().contains("do not fit the scenario"));
 }
 

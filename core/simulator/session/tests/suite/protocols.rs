@@ -192,8 +192,8 @@ fn a_leader_in_the_minority_is_not_taken_for_its_successor() {
 #[test]
 fn only_the_lease_without_an_allowance_overlaps() {
     let lanes = final_view_per_protocol("protocols-slow-clock");
-    assert!(!lanes[0].metrics.probe.unwrap().has_violation);
-    assert!(lanes[1].metrics.probe.unwrap().has_violation);
+    assert!(!lanes[0].metrics.probe.unwrap().broken);
+    assert!(lanes[1].metrics.probe.unwrap().broken);
     let violations: Vec<_> = lanes.iter().map(|view| Some(view.violation?.invariant)).collect();
     assert_eq!(violations, [None, Some(Invariant::OneLease)]);
 }

@@ -36,7 +36,7 @@ pub struct ProbeMetrics {
     /// Answered writes that a later leader does not have.
     pub lost: u64,
     /// Whether safety has been violated.
-    pub has_violation: bool,
+    pub broken: bool,
     /// The timeline of the most recent leader fault.
     pub failover: Option<Failover>,
 }
@@ -46,7 +46,7 @@ serialize_with_nulls!(ProbeMetrics as probe {
     messages if probe.messages > 0.0 || probe.has_measured_commands(),
     disk_writes if probe.disk_writes > 0.0 || probe.has_measured_commands(),
     round_trips if probe.round_trips > 0.0 || probe.has_measured_commands(),
-    lost, has_violation, failover,
+    lost, broken, failover,
 });
 
 impl ProbeMetrics {

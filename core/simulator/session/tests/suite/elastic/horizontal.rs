@@ -124,7 +124,7 @@ fn only_scale_up_policies_may_exceed_100_percent() {
     assert_eq!(error("down", "100%"), None);
     assert_eq!(error("down", "101%").unwrap(), "101 is out of range: expected 0 to 100");
     assert!(error("up", "1000001%").unwrap().contains("at most 1000000% up"));
-    assert!(error("down", "900%").unwrap().contains("100% down"));
+    assert_eq!(error("down", "900%").unwrap(), "900 is out of range: expected 0 to 100");
 }
 
 #[test]

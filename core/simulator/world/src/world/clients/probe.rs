@@ -179,7 +179,7 @@ impl Probe {
             disk_writes: ratio(disk_writes, commands),
             round_trips: if round_trip > 0.0 { commit_latency.mean() / round_trip } else { 0.0 },
             lost: self.lost,
-            has_violation,
+            broken: has_violation,
             failover: match self.failover {
                 Some((_, failover)) if self.answered > 0 => Some(failover),
                 _ => None,
