@@ -2,14 +2,13 @@
 //! counterexamples.
 //!
 //! ```
-//! # mod switchyard { pub use switchyard_laboratory as lab; }
-//! use switchyard::lab::LabInput;
+//! use switchyard_laboratory::LabInput;
 //!
 //! // Paxos with a deliberate bug: a proposer always proposes its own value.
 //! let input = LabInput::open("{version: 1, schedule: {control: {paxos: {mistake: own_value}}}}").unwrap();
 //! let found = input.hunt("a property is violated", 0..1_000, &mut |_| true).unwrap().unwrap();
 //! let replay = LabInput::open(&found.link).unwrap().recording().unwrap().unwrap();
-//! let violated_property = replay.broken;
+//! let violated_property = replay.violated;
 //! assert!(violated_property.is_some());
 //! ```
 //!

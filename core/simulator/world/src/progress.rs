@@ -14,7 +14,8 @@
 //! let mut world = World::new(&Scenario::parse(text).unwrap()).unwrap();
 //! world.run(Time::NEVER, &mut ());
 //! let unfinished = world.progress().unfinished.unwrap();
-//! assert_eq!((unfinished.tasks, unfinished.cause, unfinished.broken), (1, Cause::Undetected, false));
+//! assert_eq!((unfinished.tasks, unfinished.cause), (1, Cause::Undetected));
+//! assert!(!unfinished.is_violation);
 //! ```
 //!
 //! Two cases do not count as violations: a task that starves while others keep the workers busy,
