@@ -5,8 +5,8 @@ use std::ops::{Deref, DerefMut};
 
 /// A [`Scenario`] that was read from a text and has passed its checks.
 ///
-/// It dereferences to the scenario, so it has the scenario's fields and methods, and goes wherever
-/// a `&Scenario` is expected. A run checks it again when it starts, so it may be edited.
+/// A `RunConfig` dereferences to its scenario, so it has the scenario's fields and methods, and goes
+/// wherever a `&Scenario` is expected. A run checks it again when it starts, so it may be edited.
 #[derive(Clone, Debug, PartialEq)]
 pub struct RunConfig {
     /// The scenario.

@@ -121,8 +121,10 @@ impl<'a> Resolver<'a> {
                     _ => None,
                 }
             }
-            Input::Flush(target) => cancel_if_class(format!("{CACHE_PREFIX}{target}"))
-                .filter(|_| !self.has_cache(target)),
+            Input::Flush(target) => {
+                let cancel = cancel_if_class(format!("{CACHE_PREFIX}{target}"))?;
+                if self.has_cache(target) { None } else { Some(cancel) }
+            }
             Input::SetLoad(LoadChange { percent, class: None }) => {
                 cancel_if_class(format!("{LOAD_PREFIX}{percent}%"))
             }
