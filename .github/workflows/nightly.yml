@@ -10,14 +10,15 @@ permissions:
 jobs:
   all:
     # Its image has Chrome, Firefox, their drivers, Node and Python.
-    runs-on: ubuntu-latest
+    # The names of the packages below depend on the release.
+    runs-on: ubuntu-26.04
     timeout-minutes: 360
     steps:
       - uses: actions/checkout@v7
       - uses: actions/setup-node@v7
         with:
           node-version: 26
-      - run: sudo apt-get update && sudo apt-get install --yes pandoc prometheus valgrind webkit2gtk-driver xvfb
+      - run: sudo apt-get update && sudo apt-get install --yes pandoc prometheus valgrind webkitgtk-webdriver xvfb
       - run: cargo install --locked trunk@0.21.14
       - run: .ci/run --all
         env:

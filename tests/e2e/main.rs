@@ -9,9 +9,9 @@
 //! without scripted faults (`open_without_faults`), or controls the clock
 //! (`install_virtual_clock`).
 //!
-//! Only the main user journeys run by default. `cargo xtask test --all` uses the published build,
-//! and adds the tests marked `#[ignore = "with --all"]` and every width, theme and page that is
-//! otherwise only sampled.
+//! `cargo xtask test` runs the tests in `tests/main-paths.txt`, and `--rest` the others. `--all`
+//! uses the published build, and adds the tests marked `#[ignore = "with --all"]` and every width,
+//! theme and page that is otherwise only sampled.
 
 mod newcomer;
 mod pictures;

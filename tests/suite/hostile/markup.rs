@@ -104,6 +104,7 @@ fn the_page_has_no_way_to_make_html_from_a_text() {
         "web/catalogue/src",
         "web/browser/src",
         "web/site/src",
+        "web/site-cli/src",
         "static",
     ] {
         collect_source_files(&root.join(folder), &mut files);

@@ -91,9 +91,11 @@ impl<'a> Selection<'a> {
             }
         }
 
-        let has_wasm_tests = groups.contains_key(WASM_TESTS)
-            || WASM_TESTED_CRATES.iter().any(|name| packages.contains(name));
-        let mut plan = Plan { has_wasm_tests, ..Plan::default() };
+        let mut plan = Plan {
+            has_hosts_in_wasm: groups.contains_key(WASM_TESTS),
+            has_crates_in_wasm: WASM_TESTED_CRATES.iter().any(|name| packages.contains(name)),
+            ..Plan::default()
+        };
         if !packages.is_empty() {
             plan.native.push(TestRun::new("native tests", &select_packages(&packages)));
         }

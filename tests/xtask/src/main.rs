@@ -13,6 +13,7 @@ use xtask::{
     browser::Browser,
     dist,
     lint::lint,
+    plan::Plan,
     programs::{self, Profile},
     serve::serve,
     site,
@@ -98,7 +99,7 @@ enum Task {
         #[arg(long)]
         all: bool,
     },
-    /// Run the tests: natively, in wasm in a browser, and on the built site
+    /// Run the quick tests: natively, in wasm in a browser, and on the built site
     Test {
         /// Only this crate, natively: `policies`, or `switchyard-policies`
         #[arg(value_name = "CRATE", conflicts_with_all = ["all", "native_only"])]
@@ -116,7 +117,10 @@ enum Task {
         /// Only these parts of --all
         #[arg(long, requires = "all", value_name = "PART", value_delimiter = ',')]
         only: Vec<test::Part>,
-        /// Leave out everything that needs wasm or a browser
+        /// Run the tests that the quick ones leave out, as CI does after them
+        #[arg(long, conflicts_with_all = ["name", "changed", "all", "native_only"])]
+        rest: bool,
+        /// Run all native tests, and leave out everything that needs wasm or a browser
         #[arg(long, conflicts_with = "all")]
         native_only: bool,
     },
@@ -177,18 +181,15 @@ fn run_task(task: Task) -> Result<ExitCode> {
         Task::Test { changed: Some(revision), dry_run, .. } => {
             return test::test_changed(root, &revision, dry_run).map(exit_code);
         }
-        Task::Test { all, only, native_only, .. } => {
-            let parts = if native_only {
-                &[test::Part::Native]
-            } else if !all {
-                &test::DEFAULT_PARTS[..]
-            } else if only.is_empty() {
-                test::Part::value_variants()
-            } else {
-                &only
-            };
-            return Ok(exit_code(test::test(root, parts, all)));
+        Task::Test { native_only: true, .. } => {
+            return Ok(exit_code(test::test(root, &[test::Part::Native], false)));
         }
+        Task::Test { all: true, only, .. } => {
+            let parts = if only.is_empty() { test::Part::value_variants() } else { &only };
+            return Ok(exit_code(test::test(root, parts, true)));
+        }
+        Task::Test { rest: true, .. } => return Ok(exit_code(test::test_plan(root, Plan::rest))),
+        Task::Test { .. } => return Ok(exit_code(test::test_plan(root, Plan::quick))),
     }
     Ok(ExitCode::SUCCESS)
 }

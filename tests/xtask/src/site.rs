@@ -50,7 +50,9 @@ pub fn first_paint_budget(path: &str) -> usize {
 /// The name of the program in `web/bundle`.
 const BUNDLER: &str = "switchyard-bundle";
 /// The name of the program in `web/site`.
-const GENERATOR: &str = "switchyard-site";
+const GENERATOR: &str = "switchyard-books";
+/// The name of the program in `web/site-cli`.
+const RASTERISER: &str = "switchyard-site";
 
 /// The folder in which the site is assembled, relative to the workspace's root.
 const STAGING_FOLDER: &str = "target/build";
@@ -107,7 +109,14 @@ impl Site {
         let bundler = self.while_compiling_wasm(&Program::ALL, || {
             let bundler = build_tool(&self.root, BUNDLER)?;
             let mut books = self.generator()?;
-            step("writing the books: about a minute", || run(&mut books)).map(|()| bundler)
+            step("writing the books: about a minute", || run(&mut books))?;
+
+            // Chat programs cannot reach a local server, so only a published site has the preview.
+            if self.profile == Profile::Release {
+                let rasteriser = build_tool(&self.root, RASTERISER)?;
+                run(Command::new(rasteriser).arg("preview").arg(&self.folder))?;
+            }
+            Ok(bundler)
         })?;
         self.bundle(&bundler, "site")
     }
@@ -125,7 +134,7 @@ impl Site {
     /// Compiles the generator of the books, and returns the command that runs it.
     fn generator(&self) -> Result<Command> {
         let mut command = Command::new(build_tool(&self.root, GENERATOR)?);
-        command.current_dir(&self.root).args(["build", "--out"]).arg(&self.folder);
+        command.current_dir(&self.root).arg(&self.folder);
         Ok(command)
     }
 

@@ -62,9 +62,6 @@ pub enum Part {
     Soak,
 }
 
-/// The parts that run without `--all`.
-pub const DEFAULT_PARTS: [Part; 3] = [Part::Native, Part::Wasm, Part::Site];
-
 /// Runs the tests of one crate natively. Returns whether all passed.
 pub fn test_crate(root: &Path, name: &str) -> bool {
     Checks::run(root, false, |checks| {
@@ -98,10 +95,19 @@ pub fn test_changed(root: &Path, revision: &str, is_dry_run: bool) -> Result<boo
     Ok(Checks::run(root, false, |checks| run_plan(checks, &plan)))
 }
 
-/// Runs the given `parts` of the tests. Returns whether all passed.
+/// Runs the tests that `choose` plans for the workspace. Returns whether all passed.
+pub fn test_plan(root: &Path, choose: fn(&Workspace) -> Plan) -> bool {
+    Checks::run(root, false, |checks| run_plan(checks, &choose(&Workspace::read(root)?)))
+}
+
+/// Runs all tests of the given `parts`. Returns whether all passed.
 pub fn test(root: &Path, parts: &[Part], all: bool) -> bool {
     Checks::run(root, all, |checks| {
-        let mut plan = Plan { has_wasm_tests: parts.contains(&Part::Wasm), ..Plan::everything() };
+        let mut plan = Plan::everything();
+        if !parts.contains(&Part::Wasm) {
+            plan.has_hosts_in_wasm = false;
+            plan.has_crates_in_wasm = false;
+        }
         if !parts.contains(&Part::Native) {
             plan.native.clear();
         }
@@ -159,7 +165,7 @@ pub fn soak_command(root: &Path, options: &[&str]) -> Command {
 fn run_plan(checks: &mut Checks, plan: &Plan) -> Result<()> {
     let root = checks.root;
     let mut browser = None;
-    if plan.has_wasm_tests || !plan.end_to_end.is_empty() {
+    if plan.has_wasm_tests() || !plan.end_to_end.is_empty() {
         tools::add_wasm_target(root)?;
         browser = checks.step("the browser", Browser::find_or_install);
     }
@@ -175,7 +181,7 @@ fn run_plan(checks: &mut Checks, plan: &Plan) -> Result<()> {
         // Compile the native tests first, or cargo would wait for its lock while the site's tools
         // are compiled.
         let mut site = None;
-        if plan.native.iter().all(|run| compile_native(checks, run)) {
+        if plan.native.iter().all(|run| !run.has_programs() || compile_native(checks, run)) {
             site = wasm.map(|wasm| {
                 threads.spawn(move || {
                     drop(wasm.join());
@@ -186,10 +192,10 @@ fn run_plan(checks: &mut Checks, plan: &Plan) -> Result<()> {
                 run_tests(checks, run, run.command(checks));
             }
         }
-        if plan.has_wasm_tests
+        if plan.has_wasm_tests()
             && let Some(browser) = &browser
         {
-            test_in_chrome(checks, browser);
+            test_in_chrome(checks, plan, browser);
         }
 
         let Some(site) = site else { return false };
@@ -218,8 +224,7 @@ fn run_tests(checks: &mut Checks, run: &TestRun, command: Command) {
 fn compile_native(checks: &mut Checks, run: &TestRun) -> bool {
     let mut tests = checks.cargo(&[&["test", "--no-run"]]);
     tests.args(&run.arguments);
-    checks
-        .check(&format!("compiling the {}: 5 to 15 minutes the first time", run.description), tests)
+    checks.check(&format!("compiling the {}: some minutes the first time", run.description), tests)
 }
 
 /// Runs the native tests that are marked `#[ignore = "with --all"]`. [`REAL_TIME_TEST`] runs alone.
@@ -231,7 +236,7 @@ fn test_deferred_natively(checks: &mut Checks) {
     checks.run_tests("long native tests", others, stopwatch::test_threads());
 }
 
-fn test_in_chrome(checks: &mut Checks, browser: &Browser) {
+fn test_in_chrome(checks: &mut Checks, plan: &Plan, browser: &Browser) {
     let root = checks.root;
     let all = checks.is_full_run();
     let mut run = |description, command: fn(&Path) -> Result<Command>| {
@@ -245,8 +250,12 @@ fn test_in_chrome(checks: &mut Checks, browser: &Browser) {
     };
     if all {
         run("tests in wasm", all_wasm_tests_command);
-    } else {
+        return;
+    }
+    if plan.has_hosts_in_wasm {
         run("tests in wasm", hosts_test_command);
+    }
+    if plan.has_crates_in_wasm {
         run("tests of consensus and policies in wasm", crates_test_command);
     }
 }

@@ -11,6 +11,9 @@ use crate::{files::relative_name, step::checked_output};
 /// The empty package that gives the packages selected beside it the features of `--workspace`.
 const FEATURES_PACKAGE: &str = "switchyard-features";
 
+/// The name of the program in which a crate has its integration tests.
+pub const SUITE_TARGET: &str = "suite";
+
 /// The members of the workspace.
 pub struct Workspace(Vec<Package>);
 
@@ -21,6 +24,10 @@ pub struct Package {
     /// The package's folder, relative to the workspace's root.
     pub folder: String,
     is_published: bool,
+    /// Whether the library is compiled a second time, as a test program.
+    has_unit_tests: bool,
+    /// The names of the other targets that a plain `cargo test` runs.
+    default_test_programs: Vec<String>,
     dependencies: Vec<Dependency>,
     targets: Vec<Target>,
 }
@@ -111,6 +118,15 @@ impl Workspace {
         self.0.iter().filter(|package| package.is_published).map(|package| package.name.as_str())
     }
 
+    /// Returns the names of the packages that have unit tests, and a suite as their only other
+    /// test program that runs by default.
+    pub fn with_suite_and_unit_tests(&self) -> Vec<&str> {
+        let has_both = |package: &&Package| {
+            package.has_unit_tests && package.default_test_programs == [SUITE_TARGET]
+        };
+        self.0.iter().filter(has_both).map(|package| package.name.as_str()).collect()
+    }
+
     /// Returns the names of the packages whose tests can run in a browser.
     pub fn tested_in_wasm(&self) -> impl Iterator<Item = &str> {
         let has_runner = |package: &&Package| {
@@ -146,6 +162,10 @@ impl Package {
             targets.push(Target { option, name: text(&target["name"]).to_owned(), source });
         }
 
+        let tested = items(&package["targets"]).filter(|target| target["test"] == true);
+        let (libraries, programs): (Vec<_>, Vec<_>) =
+            tested.partition(|target| target["kind"][0] == "lib");
+
         let manifest = Path::new(text(&package["manifest_path"]));
         let dependencies = items(&package["dependencies"]).map(|dependency| Dependency {
             name: text(&dependency["name"]).to_owned(),
@@ -155,6 +175,8 @@ impl Package {
             name: text(&package["name"]).to_owned(),
             folder: relative_name(root, manifest.parent().context("a manifest is in a folder")?)?,
             is_published: package["publish"].is_null(),
+            has_unit_tests: !libraries.is_empty(),
+            default_test_programs: programs.iter().map(|it| text(&it["name"]).to_owned()).collect(),
             dependencies: dependencies.collect(),
             targets,
         })

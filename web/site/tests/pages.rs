@@ -8,9 +8,9 @@ use std::fs;
 use std::path::{Path, PathBuf};
 use std::sync::LazyLock;
 use switchyard_api::clock::Duration;
+use switchyard_books::LANGUAGES;
+use switchyard_books::book::BOOKS;
 use switchyard_navigation::SiteSection;
-use switchyard_site::LANGUAGES;
-use switchyard_site::book::BOOKS;
 use switchyard_view::share::open_link;
 
 /// HTML elements that have no closing tag.

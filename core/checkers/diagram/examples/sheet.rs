@@ -2,7 +2,7 @@
 //! `sheet WIDTH THEME LANGUAGE [NAME…]`.
 
 #[allow(dead_code, reason = "tests use more of it")]
-#[path = "../tests/diagram/samples.rs"]
+#[path = "../tests/suite/samples.rs"]
 mod samples;
 
 use switchyard_diagram::{Options, TimeScale, draw_failure_probability};

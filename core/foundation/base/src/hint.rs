@@ -2,6 +2,9 @@
 
 use switchyard_text::{Message, suggestion_suffix};
 
+/// The largest number of edits between a word and its suggestion.
+const EDITS_MAX: usize = 2;
+
 /// Returns ` (did you mean "x"?)` for the candidate closest to `word`, or an empty string if none
 /// is close. One edit is allowed per three letters of the candidate, and two at most.
 pub fn spelling_hint(word: &str, candidates: &[&str]) -> Message {
@@ -14,10 +17,16 @@ pub fn nearest_word<'a>(word: &str, candidates: &[&'a str]) -> Option<&'a str> {
     if word.len() > 64 {
         return None;
     }
-    let distance = |candidate: &str| strsim::osa_distance(&word.to_ascii_lowercase(), candidate);
-    let (distance, candidate) =
-        candidates.iter().map(|candidate| (distance(candidate), *candidate)).min()?;
-    (distance <= (candidate.len() / 3).min(2)).then_some(candidate)
+
+    // Each character by which two lengths differ takes an edit, which rules out most candidates.
+    let word = word.to_ascii_lowercase();
+    let length = word.chars().count();
+    let (distance, candidate) = candidates
+        .iter()
+        .filter(|candidate| candidate.chars().count().abs_diff(length) <= EDITS_MAX)
+        .map(|candidate| (strsim::osa_distance(&word, candidate), *candidate))
+        .min()?;
+    (distance <= (candidate.len() / 3).min(EDITS_MAX)).then_some(candidate)
 }
 
 /// Truncates `text` to 40 characters and an ellipsis, for quoting in a message.

@@ -126,7 +126,7 @@ fn a_library_chooses_its_dependents_and_the_site() {
     ] {
         assert_eq!(chooses("core/simulator/world/src/deleted.rs", reader), expected, "{reader}");
     }
-    assert!(plan(&["core/simulator/world/src/lib.rs"]).has_wasm_tests);
+    assert!(plan(&["core/simulator/world/src/lib.rs"]).has_wasm_tests());
 }
 
 #[test]
@@ -135,8 +135,8 @@ fn a_test_file_chooses_neither_dependents_nor_the_site() {
     assert!(chooses(path, path));
     assert!(!chooses(path, "core/simulator/session/src/lib.rs"));
     assert_eq!(plan(&[path]).end_to_end, []);
-    assert!(!plan(&[path]).has_wasm_tests);
-    assert!(plan(&["core/simulator/consensus/tests/suite/main.rs"]).has_wasm_tests);
+    assert!(!plan(&[path]).has_wasm_tests());
+    assert!(plan(&["core/simulator/consensus/tests/suite/main.rs"]).has_wasm_tests());
 }
 
 #[test]
@@ -144,9 +144,9 @@ fn the_manual_chooses_its_examples_and_the_link_check() {
     let plan = plan(&["static/manual/en/speed.md"]);
     let filters: Vec<_> = plan.native.iter().map(|run| run.filters.join(" ")).collect();
     assert_eq!(filters, ["", "help::", "manual:: package::", "hostile::markup::"]);
-    assert_eq!(plan.native[0].arguments, ["-p", "switchyard-site", "-p", "switchyard-features"]);
+    assert_eq!(plan.native[0].arguments, ["-p", "switchyard-books", "-p", "switchyard-features"]);
     assert!(plan.end_to_end[1].filters.contains(&"links::".to_owned()));
-    assert!(!plan.has_wasm_tests);
+    assert!(!plan.has_wasm_tests());
 }
 
 #[test]

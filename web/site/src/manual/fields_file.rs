@@ -1,5 +1,5 @@
 //! The reference of scenario fields as one Markdown file, for those who read the manual in a clone.
-//! `BLESS=1 cargo test -p switchyard-site -p switchyard-features -- fields_file` writes it to
+//! `BLESS=1 cargo test -p switchyard-books -p switchyard-features -- fields_file` writes it to
 //! `static/manual/fields.md`.
 
 use super::schema::{

@@ -4,9 +4,9 @@
 use std::fs;
 use std::path::{Path, PathBuf};
 use switchyard_api::{cluster, import};
+use switchyard_books::static_folder;
 use switchyard_laboratory::LabInput;
 use switchyard_navigation::SiteSection;
-use switchyard_site::static_folder;
 
 fn files(folder: &Path) -> Vec<PathBuf> {
     let paths = fs::read_dir(folder)

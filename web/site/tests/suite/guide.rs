@@ -4,11 +4,11 @@
 use std::collections::BTreeSet;
 use std::fs;
 use switchyard_api::exercise::EXERCISES;
-use switchyard_site::learn::chapter::{FIGURE_TAG, expand_chapter};
-use switchyard_site::learn::element::replace_elements;
-use switchyard_site::learn::lint::unmarked_number;
-use switchyard_site::learn::marker;
-use switchyard_site::{LANGUAGES, guide, reference, static_folder};
+use switchyard_books::learn::chapter::{FIGURE_TAG, expand_chapter};
+use switchyard_books::learn::element::replace_elements;
+use switchyard_books::learn::lint::unmarked_number;
+use switchyard_books::learn::marker;
+use switchyard_books::{LANGUAGES, guide, reference, static_folder};
 use switchyard_view::embed::host_messages::parse_command;
 use switchyard_view::panel::Tab;
 use switchyard_view::text::Lang;

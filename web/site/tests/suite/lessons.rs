@@ -5,13 +5,13 @@
 //! is built, which `pages.rs` does.
 
 use switchyard_api::exercise::{CODE_EXERCISES, EXERCISES};
-use switchyard_site::LANGUAGES;
-use switchyard_site::book::read_chapters;
-use switchyard_site::learn::element::replace_elements;
-use switchyard_site::learn::lint::{lint_lesson, read_lesson};
-use switchyard_site::learn::question::Question;
-use switchyard_site::learn::run_cache::RunCache;
-use switchyard_site::learn::{exercise, figure, lessons_folder};
+use switchyard_books::LANGUAGES;
+use switchyard_books::book::read_chapters;
+use switchyard_books::learn::element::replace_elements;
+use switchyard_books::learn::lint::{lint_lesson, read_lesson};
+use switchyard_books::learn::question::Question;
+use switchyard_books::learn::run_cache::RunCache;
+use switchyard_books::learn::{exercise, figure, lessons_folder};
 use switchyard_view::text::Lang;
 
 /// The lessons of released versions, whose URLs must not change.

@@ -4,7 +4,6 @@
 mod guide;
 mod lessons;
 mod manual;
-mod offline;
 mod file_routing;
 mod reference;
 mod sources;

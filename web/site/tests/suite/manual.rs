@@ -4,8 +4,8 @@
 use serde_json::Value;
 use std::collections::BTreeSet;
 use std::fs;
-use switchyard_site::manual::{BOOK, fields};
-use switchyard_site::{LANGUAGES, reference, static_folder};
+use switchyard_books::manual::{BOOK, fields};
+use switchyard_books::{LANGUAGES, reference, static_folder};
 
 /// Collects the names of all properties in `schema`, independently of the page generator.
 fn properties(schema: &Value, found: &mut BTreeSet<String>) {

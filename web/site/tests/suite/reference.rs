@@ -21,10 +21,10 @@ use switchyard_api::race;
 use switchyard_api::retry::Retry;
 use switchyard_api::scenario::Scenario;
 use switchyard_api::standby::Standby;
-use switchyard_site::LANGUAGES;
-use switchyard_site::learn::chapter::expand_chapter;
-use switchyard_site::reference::policy::PolicyInfo;
-use switchyard_site::reference::{BOOK, all_policies, page};
+use switchyard_books::LANGUAGES;
+use switchyard_books::learn::chapter::expand_chapter;
+use switchyard_books::reference::policy::PolicyInfo;
+use switchyard_books::reference::{BOOK, all_policies, page};
 use switchyard_view::text::Lang;
 
 /// Returns the expanded Markdown of every page, by file stem. The pages are built once for all
@@ -94,7 +94,7 @@ fn every_policy_has_a_page_with_its_parts_in_both_languages() {
                 page.starts_with(&format!("# {}\n\n{}\n", policy.name, policy.summary)),
                 "{page_name}: name and summary"
             );
-            let escaped = |text: &str| switchyard_site::learn::element::escape_xml(text);
+            let escaped = |text: &str| switchyard_books::learn::element::escape_xml(text);
             assert!(
                 page.contains(&format!("<code>{}: {}</code>", policy.path, policy.key)),
                 "{page_name}: key"

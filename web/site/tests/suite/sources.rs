@@ -6,7 +6,7 @@ use mdbook_markdown::{MarkdownOptions, new_cmark_parser};
 use std::collections::BTreeMap;
 use std::fs;
 use std::path::{Path, PathBuf};
-use switchyard_site::static_folder;
+use switchyard_books::static_folder;
 
 /// Folders of build output and downloaded dependencies.
 const UNTRACKED_FOLDERS: [&str; 3] = ["target", "dist", "node_modules"];

@@ -4,8 +4,8 @@ use crate::raster;
 use anyhow::Result;
 use std::fs;
 use std::path::Path;
+use switchyard_books::landing::hero::first_frame;
 use switchyard_diagram::svg::{Area, Colour, ColourScheme, SvgBuilder, TextStyle};
-use switchyard_site::landing::hero::first_frame;
 use switchyard_view::pictures::{Canvas, Picture};
 use switchyard_view::still::draw_fitted;
 use switchyard_view::text::Lang;
@@ -19,6 +19,11 @@ const TITLE_HEIGHT: f64 = 52.0;
 
 /// Writes the picture into the site's folder.
 pub fn write(out: &Path) -> Result<()> {
+    Ok(fs::write(out.join(PREVIEW_FILE), draw()?)?)
+}
+
+/// Returns the bytes of the PNG file.
+fn draw() -> Result<Vec<u8>> {
     let size @ [width, height] = PREVIEW_SIZE.map(|side| f64::from(side / raster::SCALE));
     let mut svg = SvgBuilder::new(ColourScheme::Light);
     svg.text(MARGIN, 36.0, TextStyle::new(22.0, Colour::Text).bold(), TITLE);
@@ -29,5 +34,21 @@ pub fn write(out: &Path) -> Result<()> {
     draw_fitted(&mut svg, Picture::OVERVIEW, &canvas, area);
 
     let svg = svg.finish(size, Colour::StageBackground, Lang::En.tag(), TITLE, "");
-    Ok(fs::write(out.join(PREVIEW_FILE), raster::png(&svg)?)?)
+    raster::png(&svg)
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+    use resvg::tiny_skia::Pixmap;
+
+    #[test]
+    fn the_preview_has_the_announced_size_and_is_not_blank() -> Result<()> {
+        let picture = Pixmap::decode_png(&draw()?)?;
+        assert_eq!([picture.width(), picture.height()], PREVIEW_SIZE);
+
+        let background = picture.pixels()[0];
+        assert!(picture.pixels().iter().filter(|pixel| **pixel != background).count() > 10_000);
+        Ok(())
+    }
 }

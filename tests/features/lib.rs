@@ -1,1 +1,0 @@
-//! This crate is empty. Its `Cargo.toml` explains what it is for.

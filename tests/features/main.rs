@@ -1,0 +1,3 @@
+//! This program is empty. Its `Cargo.toml` explains what it is for.
+
+fn main() {}
