@@ -19,6 +19,9 @@ pub use switchyard_api::scenario::{
     Stragglers, Submit, Taint, TaintEffect, TaskSpec, TimedCondition, Toleration,
     TolerationOperator, Unhealthy, Unsatisfied, UpdateStrategy, VERSION, from_text,
 };
+pub use switchyard_api::script::autoscaler::AutoscalerFamily;
+pub use switchyard_api::{partition::Partitioner, scale::expander::Expander};
+pub use switchyard_text::{Phrase, Text};
 
 #[cfg(feature = "schema")]
 pub use switchyard_api::scenario::schema;

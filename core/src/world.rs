@@ -3,4 +3,4 @@
 //!
 //! The description continues in [`mod@switchyard_api::world`].
 
-pub use switchyard_api::world::{ReplicaLog, SpanReplay, World};
+pub use switchyard_api::world::{ClientGroupView, CutLog, ReplicaLog, SpanReplay, World};

@@ -8,6 +8,7 @@
 
 #![allow(clippy::unwrap_used)]
 
+mod scenario_in_code;
 mod scenario_keys;
 mod answers_cli;
 mod briefs;

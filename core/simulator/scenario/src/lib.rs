@@ -97,6 +97,7 @@ pub use tiers::{CacheSpec, OnCrash, TierKeys, TierSetup, Tiers};
 pub use write::{to_inline_yaml, to_yaml};
 
 use serde::{Deserialize, Serialize};
+use smart_default::SmartDefault;
 use std::collections::BTreeMap;
 use switchyard_base::clock::{Duration, Time};
 use switchyard_base::graph::Graph;
@@ -111,11 +112,12 @@ const DEFAULT_CLASS: &str = "tasks";
 
 /// Scenario: the nodes, workload, policies and faults of one simulation. The same scenario and seed
 /// always give the same run.
-#[derive(Clone, Debug, Default, PartialEq, Serialize, Deserialize)]
+#[derive(Clone, Debug, SmartDefault, PartialEq, Serialize, Deserialize)]
 #[cfg_attr(feature = "schema", derive(schemars::JsonSchema))]
 #[serde(deny_unknown_fields)]
 pub struct Scenario {
     /// Format version, always 1.
+    #[default(VERSION)]
     pub version: u32,
     /// Title, shown in lists of scenarios and in reports.
     #[serde(default)]

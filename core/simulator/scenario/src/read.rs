@@ -140,14 +140,7 @@ impl Scenario {
     /// Gives one form to the settings that a text can spell in several ways, so that equivalent
     /// texts give equal scenarios. Every reader of a stored scenario must call this.
     pub fn normalise(&mut self) {
-        for index in 0..self.workload.len() {
-            let is_first_of_class = self.class_origin(index) == index;
-            let source = &mut self.workload[index];
-            // An empty list only serves to decline what the first source of the class has.
-            if is_first_of_class {
-                source.calls.take_if(|calls| calls.is_empty());
-                source.nodes.take_if(|nodes| nodes.is_empty());
-            }
+        for source in &mut self.workload {
             // A source with a tier has one client by default. Its text states this, and the keys of
             // stored drafts and sweeps are hashes of that text.
             if source.has_tier_clients() && !source.has_client_keys() {

@@ -5,6 +5,7 @@ use crate::{
     ServiceTime, is_default, is_zero,
 };
 use serde::{Deserialize, Serialize};
+use smart_default::SmartDefault;
 use std::collections::BTreeMap;
 use switchyard_base::clock::{Duration, Time};
 use switchyard_base::policy::Stack;
@@ -22,7 +23,7 @@ macro_rules! with_task_attributes {
     ($default:literal, $(#[$meta:meta])* pub struct $name:ident { $($body:tt)* }
      $(followed by { $($rest:tt)* })?) => {
         $(#[$meta])*
-        #[derive(Clone, Debug, Default, PartialEq, Serialize, Deserialize)]
+        #[derive(Clone, Debug, SmartDefault, PartialEq, Serialize, Deserialize)]
         #[cfg_attr(feature = "schema", derive(schemars::JsonSchema))]
         #[serde(deny_unknown_fields)]
         pub struct $name {
@@ -113,6 +114,7 @@ pub struct Source {
     /// of a class takes the keys of the tier from the first, unless it sets its own. Outside the
     /// default class, it also takes `nodes`, `calls`, `key` or `keys`, `timeout` and `retry`.
     #[serde(default = "default_class")]
+        #[default(default_class())]
     pub class: String,
     /// Explicit list of tasks, instead of `arrivals`. Default: none.
     #[serde(default, skip_serializing_if = "Vec::is_empty")]
@@ -361,6 +363,7 @@ pub struct Submit {
     pub class: String,
     /// Number of tasks.
     #[serde(default = "crate::one_u32")]
+        #[default(1)]
     pub count: u32,
     /// Service time of each task on a worker of speed 1.
     pub work: Duration,

@@ -3,7 +3,7 @@
 //! Parsing the output gives an equal scenario.
 
 use super::repair::escape_json;
-use super::{Scenario, ScenarioError};
+use super::{Problem, Scenario, ScenarioError};
 use serde::Serialize;
 use std::fmt::Write;
 use switchyard_base::yaml::{Node, Value, parse, parse_trusted};
@@ -12,7 +12,8 @@ use switchyard_base::yaml::{Node, Value, parse, parse_trusted};
 const WIDTH_MAX: usize = 110;
 
 impl Scenario {
-    /// Returns YAML that [`Scenario::parse`] reads back as an equal scenario.
+    /// Returns YAML that [`Scenario::parse`] reads back as an equal scenario, if this one was
+    /// read from a text or [normalised](Scenario::normalise).
     pub fn to_yaml(&self) -> String {
         to_yaml(self)
     }
@@ -23,6 +24,12 @@ impl Scenario {
     /// Returns an error if the scenario is invalid, or has a
     /// [custom policy](switchyard_base::policy::Policy::custom). The error has a path but no line.
     pub fn try_to_yaml(&self) -> Result<String, ScenarioError> {
+        // The text would have `null` for a number that is not finite, and could then be valid.
+        self.check().map_err(|Problem { path, message }| ScenarioError {
+            path,
+            ..ScenarioError::without_position(message)
+        })?;
+
         let yaml = self.to_yaml();
         // Unlike `parse`, `parse_long` accepts a text above the usual length limit.
         Self::parse_long(&yaml, &[]).map_err(|error| ScenarioError {

@@ -10,7 +10,7 @@
 pub use switchyard_base::limit::LINK_LIMIT;
 
 use crate::session::{BranchTree, IntermediateHash, OPENING_STEPS_MAX, ReplayDivergence, Session};
-use payload::{LinkPayload, format_of, read};
+use payload::{LinkPayload, format_of, invalid_content, read};
 use std::collections::BTreeMap;
 use std::fmt;
 use switchyard_base::clock::Time;
@@ -152,6 +152,9 @@ impl RunLink {
     /// Returns an error if the link is too long, if its scenario is invalid, or if it has a
     /// [custom policy](switchyard_base::policy::Policy::custom).
     pub fn try_encode(&self) -> Result<String, LinkError> {
+        // The link would have `null` for a number that is not finite, and could then be valid.
+        self.scenario.check().map_err(invalid_content)?;
+
         let text = self.encode();
         Self::decode(&text)?;
         Ok(text)

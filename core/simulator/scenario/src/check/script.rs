@@ -3,7 +3,7 @@
 
 mod known_names;
 
-use super::common::{LargestNodes, Regions, check_attributes, check_range};
+use super::common::{LargestNodes, Regions, check_attributes, check_duration, check_range};
 use super::services::{check_rollout, check_scale, service_named};
 use super::{CheckResult, LISTED_TASKS_MAX, Problem};
 use crate::{ALL_PEERS, ControlReadMode, Impair, Input, Scenario, Step, Submit};
@@ -101,7 +101,8 @@ pub(super) fn check(
         match input {
             Input::Cancel(class) => check_cancel(&known_names, class),
             Input::Stall(condition) => check_timed(&condition.node, "stall"),
-            Input::DelayMessage { .. } | Input::CancelFaults => Ok(()),
+            Input::DelayMessage { by, .. } => check_duration("stall.for", *by),
+            Input::CancelFaults => Ok(()),
             Input::MendLink(first, second) => known_names
                 .check_endpoint("cancel", first, step.at)
                 .and_then(|()| known_names.check_endpoint("cancel", second, step.at)),

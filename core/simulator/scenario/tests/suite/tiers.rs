@@ -148,6 +148,19 @@ fn an_empty_list_declines_the_calls_or_the_nodes_of_the_class() {
 }
 
 #[test]
+fn an_empty_list_still_declines_when_a_later_override_changes_the_class() {
+    let at_once = shop_with("4.tier=null; 4.class=web; 4.calls=[]; 4.nodes=[]").unwrap();
+    let first = shop_with("4.tier=null; 4.calls=[]; 4.nodes=[]").unwrap();
+    let written = Scenario::parse(&first.to_yaml()).unwrap();
+
+    for scenario in [first, written] {
+        let changed = scenario.into_overridden(&[("workload.4.class", "web")]).unwrap();
+        assert_eq!(changed.calls_of(4), []);
+        assert_eq!(changed.workload[4].nodes, at_once.workload[4].nodes);
+    }
+}
+
+#[test]
 fn sources_of_the_default_class_inherit_nothing_but_the_keys_of_their_tier() {
     let first = "0.class=tasks; 0.timeout=1s; 0.retry=fixed";
     let scenario =

@@ -250,7 +250,7 @@ fn find_builtin(key: &str) -> Result<Scenario, LinkError> {
     })
 }
 
-fn invalid_content(problem: impl fmt::Display) -> LinkError {
+pub(super) fn invalid_content(problem: impl fmt::Display) -> LinkError {
     LinkError(message!("the link's content is wrong: {problem}", "链接的内容有误：{problem}"))
 }
 
