@@ -71,7 +71,7 @@ pub fn optimise(root: &Path, profile: Profile, file: &Path) -> Result<Vec<u8>> {
         // cache.
         let partial = result.with_extension("partial");
         let description = format!(
-            "wasm-opt on {}: up to a minute",
+            "wasm-opt on {}: up to some minutes",
             file.file_name().unwrap_or_default().display()
         );
         step(&description, || {
