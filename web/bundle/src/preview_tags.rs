@@ -21,6 +21,11 @@ const TITLE_TAG: &str = "<meta property=\"og:title\"";
 /// # Errors
 /// Returns an error if the site's address is not a web address, or a page cannot be rewritten.
 pub fn write(dist: &Path) -> Result<()> {
+    // Only a published site has the picture.
+    if !dist.join(PREVIEW_FILE).is_file() {
+        return Ok(());
+    }
+
     let site_url = match env::var(SITE_URL_VARIABLE) {
         Ok(url) if !url.is_empty() => Some(checked_site_url(&url)?),
         _ => None,
