@@ -114,7 +114,7 @@ pub struct Source {
     /// of a class takes the keys of the tier from the first, unless it sets its own. Outside the
     /// default class, it also takes `nodes`, `calls`, `key` or `keys`, `timeout` and `retry`.
     #[serde(default = "default_class")]
-        #[default(default_class())]
+    #[default(default_class())]
     pub class: String,
     /// Explicit list of tasks, instead of `arrivals`. Default: none.
     #[serde(default, skip_serializing_if = "Vec::is_empty")]
@@ -363,7 +363,7 @@ pub struct Submit {
     pub class: String,
     /// Number of tasks.
     #[serde(default = "crate::one_u32")]
-        #[default(1)]
+    #[default(1)]
     pub count: u32,
     /// Service time of each task on a worker of speed 1.
     pub work: Duration,
