@@ -2,11 +2,12 @@
 //! whole site once it is built. Until then the server shows a placeholder for missing pages, and
 //! `serve/coming.js` shows a notice on the playground.
 
+mod watch;
+
 use std::{
     fs,
     path::{Path, PathBuf},
     thread,
-    time::Duration,
 };
 
 use anyhow::Result;
@@ -21,11 +22,11 @@ use crate::{
 
 /// The script that shows the build's progress on the playground.
 const SCRIPT: &str = include_str!("serve/coming.js");
-/// The interval at which the sources are checked for changes.
-const POLL_INTERVAL: Duration = Duration::from_millis(500);
+/// The folder in which pages are written before they are served, relative to the workspace's root.
+const STAGING_FOLDER: &str = "target/site";
 
 /// Serves the site locally until the process is ended. With `watch`, each change of the sources
-/// rebuilds the wasm programs and their pages, and the lessons and the manual are not built.
+/// rebuilds the wasm programs or the edited lesson, and the books are not built.
 ///
 /// # Errors
 /// Returns an error if the port is taken or the playground cannot be built.
@@ -47,6 +48,7 @@ pub fn serve(root: &Path, port: u16, open: bool, watch: bool) -> Result<()> {
     }
     fs::create_dir_all(&dist)?;
     status.write(0, true)?;
+    let hashes = SourceHashes::scan(root)?;
     write_playground(root, Site::write_page)?;
     status.write(1, true)?;
     println!("\nThe playground is at {address}play/ (Ctrl-C stops it)");
@@ -54,9 +56,9 @@ pub fn serve(root: &Path, port: u16, open: bool, watch: bool) -> Result<()> {
 
     if watch {
         println!(
-            "It is made anew when something in core, web or static changes. Without --debug, the whole site is made."
+            "It is made anew after each edit, and so is a lesson that you edit. Without --debug, the whole site is made."
         );
-        watch_and_rebuild(root, &status);
+        watch::rebuild_after_edits(root, &address, &status, hashes);
     }
 
     println!(
@@ -102,35 +104,19 @@ fn open_browser_if(address: &str, open: bool) {
 
 /// Builds the playground with `write` in a separate folder, then publishes it to the served one.
 fn write_playground(root: &Path, write: fn(&Site) -> Result<()>) -> Result<()> {
-    let folder = root.join("target/site");
+    let folder = root.join(STAGING_FOLDER);
     write(&Site::begin(root, &folder, Profile::Dev)?)?;
-    let page = folder.join("play/index.html");
-    let script = "<script type=\"module\" src=\"../coming.js\"></script></head>";
-    fs::write(&page, fs::read_to_string(&page)?.replace("</head>", script))?;
+    add_script(&folder, "play/index.html")?;
     fs::write(folder.join("coming.js"), SCRIPT)?;
     copy_changed_files(&folder, &dist_dir(root))
 }
 
-/// Builds all programs, and rebuilds them after each change of the sources outside the books.
-fn watch_and_rebuild(root: &Path, status: &BuildStatus) -> ! {
-    let mut version = 1;
-    let mut last_hashes = SourceHashes::default();
-    loop {
-        thread::sleep(POLL_INTERVAL);
-        // A file may be deleted during a scan. The next scan then picks up the change.
-        let Ok(hashes) = SourceHashes::scan(root) else { continue };
-        if hashes.edited_books(&last_hashes).is_some() {
-            continue;
-        }
-
-        version += 1;
-        last_hashes = hashes;
-        if let Err(error) =
-            write_playground(root, Site::write_programs).and_then(|()| status.write(version, false))
-        {
-            println!("{error:#}");
-        }
-    }
+/// Makes the `page` of the site in `folder` load [`SCRIPT`].
+fn add_script(folder: &Path, page: &str) -> Result<()> {
+    let root = "../".repeat(page.matches('/').count());
+    let script = format!("<script type=\"module\" src=\"{root}coming.js\"></script></head>");
+    let file = folder.join(page);
+    Ok(fs::write(&file, fs::read_to_string(&file)?.replace("</head>", &script))?)
 }
 
 /// The file that reports the build's progress to the playground and the server.

@@ -182,6 +182,16 @@ pub fn build(root: &Path, profile: Profile) -> Result<()> {
     hashes.save(&sources::built_source_hash_path(root))
 }
 
+/// Writes only the lesson `key` into the site in `folder`, in place of its lessons.
+///
+/// # Errors
+/// Returns an error if the lesson lacks a language or has a mistake.
+pub fn write_lesson(root: &Path, folder: &Path, key: &str) -> Result<()> {
+    let site = Site { root: root.to_owned(), folder: folder.to_owned(), profile: Profile::Dev };
+    let mut generator = site.generator()?;
+    step(&format!("writing the lesson {key}"), || run(generator.args(["--lesson", key])))
+}
+
 /// Returns whether a development build of the sources with `hashes` would write at most some books.
 pub fn has_current_programs(root: &Path, hashes: &SourceHashes) -> bool {
     outdated_books(&root.join(STAGING_FOLDER), hashes).is_some()

@@ -73,11 +73,15 @@ impl SourceHashes {
 
     /// Returns the books whose sources differ from `earlier`, or `None` if other sources differ.
     pub fn edited_books(&self, earlier: &Self) -> Option<Vec<&'static str>> {
-        let differs = |key: &str| self.0.get(key) != earlier.0.get(key);
-        if differs(SHARED) {
+        if self.differs_in(SHARED, earlier) {
             return None;
         }
-        Some(BOOK_FOLDERS.into_iter().filter(|book| differs(book)).collect())
+        Some(BOOK_FOLDERS.into_iter().filter(|book| self.differs_in(book, earlier)).collect())
+    }
+
+    /// Returns whether the sources of `part`, such as a book, differ from `earlier`.
+    pub fn differs_in(&self, part: &str, earlier: &Self) -> bool {
+        self.0.get(part) != earlier.0.get(part)
     }
 
     /// Returns hashes by which `books` count as edited, whatever their sources are.

@@ -17,6 +17,9 @@ struct Cli {
     /// Rewrite only what depends on these books, in a finished site
     #[arg(long, value_name = "BOOK", num_args = 1.., value_parser = BOOK_FOLDERS)]
     edited: Vec<String>,
+    /// Write only this lesson, in place of the site's lessons
+    #[arg(long, value_name = "NAME", conflicts_with = "edited")]
+    lesson: Option<String>,
 }
 
 fn build_site(out: &Path) -> Result<()> {
@@ -47,8 +50,12 @@ fn main() -> ExitCode {
     // Register the interpreter for scenarios whose policies are scripts.
     switchyard_script::install();
 
-    let Cli { out, edited } = Cli::parse();
-    let result = if edited.is_empty() { build_site(&out) } else { update_site(&out, &edited) };
+    let Cli { out, edited, lesson } = Cli::parse();
+    let result = match lesson {
+        Some(key) => book::preview(&out, &[key]),
+        None if edited.is_empty() => build_site(&out),
+        None => update_site(&out, &edited),
+    };
     if let Err(error) = result {
         eprintln!("error: {error:#}");
         return ExitCode::FAILURE;
