@@ -8,7 +8,7 @@
 //! policies, placement and failure handling. The trace keeps as many events as an interactive run
 //! does. The ratios carry over to other machines, but the absolute times do not.
 //!
-//! Natively: `cargo bench -p switchyard`. In Chromium: `cargo xtask bench`, which runs both.
+//! Natively: `cargo bench -p switchyard-benches`. In Chromium: `cargo xtask bench`, which runs both.
 
 #![allow(missing_docs)]
 

@@ -6,7 +6,7 @@
 //! search runs to completion. Policy decisions have a search budget, as in a simulation, and only
 //! their total time for all 60 is reported.
 //!
-//! Natively: `cargo bench -p switchyard --bench exact`. In Chromium: `cargo xtask bench`.
+//! Natively: `cargo bench -p switchyard-benches --bench exact`. In Chromium: `cargo xtask bench`.
 
 #![allow(missing_docs)]
 

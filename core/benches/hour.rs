@@ -7,7 +7,7 @@
 //! end, both natively and in the browser. Some of the random seek targets lie just before a
 //! checkpoint and so need the longest replay. The limit applies to the slowest seek.
 //!
-//! Natively: `cargo bench -p switchyard --bench hour`. In Chromium: `cargo xtask bench`, which runs
+//! Natively: `cargo bench -p switchyard-benches --bench hour`. In Chromium: `cargo xtask bench`, which runs
 //! both.
 
 #![allow(missing_docs)]

@@ -12,7 +12,7 @@
 //! Two more cases: 1,000 pods that select among the same nodes by labels and taints, and 300 pods
 //! with zone spreading and anti-affinity on 1,000 nodes, which require a full scan.
 //!
-//! `cargo bench -p switchyard --bench placement`
+//! `cargo bench -p switchyard-benches --bench placement`
 
 #![allow(missing_docs)]
 

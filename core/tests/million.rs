@@ -85,9 +85,11 @@ fn peak_bytes_per_task(name: &str, lines: usize, line: impl Fn(usize) -> String)
     (PEAK_BYTES.load(Relaxed) - before) / lines
 }
 
-/// The number of tasks in the large runs. A debug build uses a tenth, which gives the same memory
-/// per task.
-const LARGE_TASK_COUNT: usize = if cfg!(debug_assertions) { 100_000 } else { 1_000_000 };
+/// Returns the number of tasks in the large runs. Without `--all` it is a tenth, which gives the
+/// same memory per task.
+fn large_task_count() -> usize {
+    if switchyard_support::scope::is_full_run() { 1_000_000 } else { 100_000 }
+}
 
 #[test]
 fn a_million_jobs_take_memory_in_proportion() {
@@ -104,8 +106,8 @@ fn a_million_jobs_take_memory_in_proportion() {
             )
         }
     };
-    let small_run = peak_bytes_per_task("log.swf", LARGE_TASK_COUNT / 10, job);
-    let large_run = peak_bytes_per_task("log.swf", LARGE_TASK_COUNT, job);
+    let small_run = peak_bytes_per_task("log.swf", large_task_count() / 10, job);
+    let large_run = peak_bytes_per_task("log.swf", large_task_count(), job);
     assert!(large_run < 1_000, "{small_run} bytes a job, then {large_run}");
     assert!(large_run < small_run * 5 / 4, "{small_run} bytes a job, then {large_run}");
 }
@@ -116,8 +118,8 @@ fn a_million_rows_take_memory_in_proportion() {
         0 => "process;arrival time;burst time;priority\n".to_owned(),
         _ => format!("P{id};{},{};1,5;{}\n", id * 2, id % 10, id % 7),
     };
-    let small_run = peak_bytes_per_task("tasks.csv", LARGE_TASK_COUNT / 10, row);
-    let large_run = peak_bytes_per_task("tasks.csv", LARGE_TASK_COUNT, row);
+    let small_run = peak_bytes_per_task("tasks.csv", large_task_count() / 10, row);
+    let large_run = peak_bytes_per_task("tasks.csv", large_task_count(), row);
     assert!(large_run < 1_200, "{small_run} bytes a task, then {large_run}");
     assert!(large_run < small_run * 5 / 4, "{small_run} bytes a task, then {large_run}");
 }

@@ -23,7 +23,7 @@ use crate::{
 use readers::{ALL_END_TO_END, COMPILED_IN, EXTRA_READERS, ONLY_READERS};
 
 /// The folders of a crate that are not part of its library.
-const NON_LIBRARY_FOLDERS: [&str; 4] = ["benches", "cli", "examples", "tests"];
+const NON_LIBRARY_FOLDERS: [&str; 3] = ["cli", "examples", "tests"];
 /// The folder of the crate with the `hosts` tests, which also run in wasm.
 const WASM_TESTS: &str = "tests";
 /// The name of the test programs that need the built site.

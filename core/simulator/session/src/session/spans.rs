@@ -158,7 +158,7 @@ impl Spans {
         if self.bars.len() == SPANS_MAX {
             self.evict_oldest();
         }
-        debug_assert_eq!(event.site, Site::Worker(node));
+        assert!(event.site == Site::Worker(node), "a task starts on its own worker");
         let open_bars = std::mem::take(self.open_on(node));
         let is_occupied =
             |row: u16| open_bars.iter().any(|(_, index)| self.bars[*index].lane == row);
