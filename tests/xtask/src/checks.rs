@@ -42,6 +42,11 @@ impl<'a> Checks<'a> {
         self.report.is_full_run
     }
 
+    /// Returns whether a test has passed, or anything has failed or been skipped.
+    pub fn has_results(&self) -> bool {
+        self.report.has_results()
+    }
+
     /// Returns the manifests of the packages that compare this project with other implementations.
     /// Each is in a folder `peers`, outside the workspace.
     pub fn peer_manifests(&self) -> Result<Vec<String>> {
@@ -134,6 +139,17 @@ mod tests {
             (false, vec!["failed: tests".to_owned(), "5 passed, 1 failed".to_owned()])
         );
         assert_eq!(report_tail("exit 1", 1), (false, vec!["0 passed, 1 failed".to_owned()]));
+    }
+
+    #[test]
+    fn a_run_that_selects_no_test_has_no_results() {
+        for (passed, has_results) in [(0, false), (1, true)] {
+            let mut checks = Checks { root: Path::new("."), report: Report::begin(false) };
+            let mut command = Command::new("echo");
+            command.arg(format!("test result: ok. {passed} passed; 0 failed; 9 filtered out"));
+            checks.run_tests("tests", command, 1);
+            assert_eq!(checks.has_results(), has_results);
+        }
     }
 
     #[test]

@@ -42,7 +42,7 @@ enum Task {
         /// Do not open a browser window
         #[arg(long)]
         no_open: bool,
-        /// Make only the programs, and again when a file changes
+        /// Make only the programs and the lessons that you edit, and again when a file changes
         #[arg(long)]
         debug: bool,
     },
@@ -104,6 +104,9 @@ enum Task {
         /// Only this crate, natively: `policies`, or `switchyard-policies`
         #[arg(value_name = "CRATE", conflicts_with_all = ["all", "native_only"])]
         name: Option<String>,
+        /// Only those of the crate's tests whose names contain one of these words
+        #[arg(value_name = "WORD")]
+        words: Vec<String>,
         /// Only the tests that the uncommitted changes can fail, or all changes since REVISION
         #[arg(long, value_name = "REVISION", num_args = 0..=1, default_missing_value = "HEAD")]
         #[arg(conflicts_with_all = ["name", "all", "only", "native_only"])]
@@ -177,7 +180,9 @@ fn run_task(task: Task) -> Result<ExitCode> {
             run(command.args([first.to_string(), seeds.to_string()]).args(protocol))?;
         }
         Task::Lint { name, all } => return Ok(exit_code(lint(root, name.as_deref(), all))),
-        Task::Test { name: Some(name), .. } => return Ok(exit_code(test::test_crate(root, &name))),
+        Task::Test { name: Some(name), words, .. } => {
+            return Ok(exit_code(test::test_crate(root, &name, &words)));
+        }
         Task::Test { changed: Some(revision), dry_run, .. } => {
             return test::test_changed(root, &revision, dry_run).map(exit_code);
         }
@@ -205,7 +210,7 @@ fn exit_code(has_passed: bool) -> ExitCode {
 fn bench(root: &Path, only: Option<Part>) -> Result<()> {
     let wanted = |part: Part| only.is_none_or(|only| only == part);
     let benches = ["events", "exact", "hour"].iter().flat_map(|name| ["--bench", name]);
-    let arguments = ["bench", "-p", "switchyard"].into_iter().chain(benches);
+    let arguments = ["bench", "-p", "switchyard-benches"].into_iter().chain(benches);
 
     if wanted(Part::Core) {
         run(Command::new("cargo").args(arguments.clone()).current_dir(root))?;

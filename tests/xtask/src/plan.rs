@@ -65,12 +65,13 @@ impl Plan {
     pub fn rest(workspace: &Workspace) -> Self {
         let with_both = workspace.with_suite_and_unit_tests();
         let units = [select_packages(&with_both), vec!["--lib"]].concat();
+        let examples = [select_packages(&workspace.with_doc_tests()), vec!["--doc"]].concat();
         let slow = TestRun::new("slow native tests", &["--workspace", "--tests"]);
         Self {
             native: vec![
                 TestRun { filters: names(SLOW_TESTS), ..slow },
                 TestRun { skipped: names(SLOW_TESTS), ..TestRun::new("unit tests", &units) },
-                TestRun::new("examples in the documentation", &["--workspace", "--doc"]),
+                TestRun::new("examples in the documentation", &examples),
             ],
             has_hosts_in_wasm: false,
             has_crates_in_wasm: true,

@@ -59,6 +59,11 @@ impl Report {
         self.times.extend(stopwatch.process_line(line, Instant::now()));
     }
 
+    /// Returns whether a test has passed, or anything has failed or been skipped.
+    pub fn has_results(&self) -> bool {
+        self.counts != Summary::default() || !self.failures.is_empty()
+    }
+
     /// Notes a check that did not run.
     pub fn skip(&mut self, line: String) {
         self.counts.skipped += 1;

@@ -3,7 +3,7 @@
 
 use std::{path::Path, process::Command, thread};
 
-use anyhow::Result;
+use anyhow::{Result, ensure};
 use clap::ValueEnum;
 
 use crate::{
@@ -62,17 +62,23 @@ pub enum Part {
     Soak,
 }
 
-/// Runs the tests of one crate natively. Returns whether all passed.
-pub fn test_crate(root: &Path, name: &str) -> bool {
+/// Runs the tests of one crate natively: all of them, or those whose names contain one of `words`.
+/// Returns whether all passed.
+pub fn test_crate(root: &Path, name: &str, words: &[String]) -> bool {
     Checks::run(root, false, |checks| {
         let workspace = Workspace::read(root)?;
         let selection = select_packages(&[&workspace.find_package(name)?.name]);
-        let tests = checks.cargo(&[
-            &["test", "--no-fail-fast"],
-            &selection,
-            &["--", "--skip", INSTRUCTION_COUNT_TESTS],
-        ]);
+        let mut tests = checks.cargo(&[&["test", "--no-fail-fast"], &selection]);
+        if words.is_empty() {
+            tests.args(["--", "--skip", INSTRUCTION_COUNT_TESTS]);
+        } else {
+            // Without `--tests`, cargo would also compile the library for its documentation.
+            tests.args(["--tests", "--"]).args(words);
+        }
         checks.run_tests("tests", tests, stopwatch::test_threads());
+
+        // Cargo reports success if no test matches.
+        ensure!(words.is_empty() || checks.has_results(), "no test of {name} has such a name");
         Ok(())
     })
 }

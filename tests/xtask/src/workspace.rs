@@ -26,6 +26,7 @@ pub struct Package {
     is_published: bool,
     /// Whether the library is compiled a second time, as a test program.
     has_unit_tests: bool,
+    has_doc_tests: bool,
     /// The names of the other targets that a plain `cargo test` runs.
     default_test_programs: Vec<String>,
     dependencies: Vec<Dependency>,
@@ -127,10 +128,19 @@ impl Workspace {
         self.0.iter().filter(has_both).map(|package| package.name.as_str()).collect()
     }
 
+    /// Returns the names of the packages that do not set `doctest = false`, which cargo ignores
+    /// under `--doc`.
+    pub fn with_doc_tests(&self) -> Vec<&str> {
+        let documented = self.0.iter().filter(|package| package.has_doc_tests);
+        documented.map(|package| package.name.as_str()).collect()
+    }
+
     /// Returns the names of the packages whose tests can run in a browser.
     pub fn tested_in_wasm(&self) -> impl Iterator<Item = &str> {
         let has_runner = |package: &&Package| {
-            package.dependencies.iter().any(|used| used.is_dev && used.name == "wasm-bindgen-test")
+            let has_tests = package.has_unit_tests || !package.default_test_programs.is_empty();
+            let mut dependencies = package.dependencies.iter();
+            has_tests && dependencies.any(|used| used.is_dev && used.name == "wasm-bindgen-test")
         };
         self.0.iter().filter(has_runner).map(|package| package.name.as_str())
     }
@@ -176,6 +186,7 @@ impl Package {
             folder: relative_name(root, manifest.parent().context("a manifest is in a folder")?)?,
             is_published: package["publish"].is_null(),
             has_unit_tests: !libraries.is_empty(),
+            has_doc_tests: items(&package["targets"]).any(|target| target["doctest"] == true),
             default_test_programs: programs.iter().map(|it| text(&it["name"]).to_owned()).collect(),
             dependencies: dependencies.collect(),
             targets,
