@@ -8,10 +8,7 @@ use fantoccini::key::Key;
 use serde_json::json;
 use switchyard_api::{clock::Time, import, rng::Rng, session::Session};
 
-use crate::{
-    harness::{Page, sample_evenly, scratch_dir, with_page},
-    opening::wait_for_task_completions,
-};
+use crate::harness::{Page, sample_evenly, scratch_dir, with_page};
 
 /// Number of jobs in the generated log, equal to that of the real log that other tests compare the
 /// simulator with.
@@ -227,4 +224,12 @@ fn generate_swf_log() -> String {
         writeln!(log, "{line}").expect("writing to a string cannot fail");
     }
     log
+}
+
+/// Waits until five more tasks have completed.
+async fn wait_for_task_completions(page: &Page) -> Result<()> {
+    let completed = async || page.snapshot().await?.task_count("completed");
+    let before = completed().await?;
+    page.wait_for("tasks to finish", async || Ok((completed().await? >= before + 5).then_some(())))
+        .await
 }

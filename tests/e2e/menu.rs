@@ -1,8 +1,6 @@
 //! Tests of the playground's menu, and of the places that have the other commands.
 
 use anyhow::{Result, ensure};
-use fantoccini::Locator;
-use fantoccini::key::Key;
 
 use crate::harness::{Page, with_page};
 use crate::palette::run_command;
@@ -42,19 +40,6 @@ async fn the_menu_is_short_and_a_phone_has_two_rows_above_it() -> Result<()> {
         page.wait_for_js("the focus in the sheet", "one('dialog:focus-within')").await?;
         page.click("embed").await?;
         page.wait_for_js("the snippet", "one('dialog textarea, dialog pre')").await
-    })
-    .await
-}
-
-#[tokio::test]
-async fn build_is_the_current_place_while_its_templates_are_shown() -> Result<()> {
-    with_page("build_place", async |page| {
-        let is_current = |name| format!("one('.top [aria-current=true]').innerText === '{name}'");
-        page.open("").await?;
-        page.client.find(Locator::LinkText("Build")).await?.click().await?;
-        page.wait_for_js("Build", &is_current("Build")).await?;
-        page.press(&[Key::Escape]).await?;
-        page.wait_for_js("Play", &is_current("Play")).await
     })
     .await
 }

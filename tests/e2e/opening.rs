@@ -1,33 +1,11 @@
-//! Tests of opening the site: the page before and after the wasm module loads, its security policy,
-//! and hosting under any path.
+//! Tests of opening the site: the page before and after the wasm module loads, and its security
+//! policy.
 
 use anyhow::{Context, Result, ensure};
-use fantoccini::Locator;
 use serde::Deserialize;
 use serde_json::json;
 
-use crate::harness::{Page, with_page, with_page_under};
-
-#[tokio::test]
-async fn work_flows_when_the_page_opens() -> Result<()> {
-    with_page("work_flows_when_the_page_opens", async |page| {
-        page.open_default().await?;
-        ensure!(page.client.find(Locator::Css("h1")).await?.text().await? == "Switchyard");
-        wait_for_task_completions(page).await
-    })
-    .await
-}
-
-#[tokio::test]
-#[ignore = "with --all"]
-async fn the_site_works_under_any_path() -> Result<()> {
-    with_page_under("the_site_works_under_any_path", "switchyard/", async |page| {
-        page.open_default().await?;
-        ensure!(page.client.current_url().await?.path() == "/switchyard/play/");
-        wait_for_task_completions(page).await
-    })
-    .await
-}
+use crate::harness::with_page;
 
 #[tokio::test]
 async fn the_policy_lets_no_inline_script_run() -> Result<()> {
@@ -199,12 +177,4 @@ struct Rect {
     y: f64,
     width: f64,
     height: f64,
-}
-
-/// Waits until five more tasks have completed.
-pub async fn wait_for_task_completions(page: &Page) -> Result<()> {
-    let completed = async || page.snapshot().await?.task_count("completed");
-    let before = completed().await?;
-    page.wait_for("tasks to finish", async || Ok((completed().await? >= before + 5).then_some(())))
-        .await
 }

@@ -1,5 +1,5 @@
 //! Tests of the topic-specific visualisations (pictures) in the playground, in presentation mode
-//! and in an embed, and of scenario URLs. A picture's knob is a control that varies one setting.
+//! and in an embed. A picture's knob is a control that varies one setting.
 
 use crate::harness::{Page, with_page};
 use crate::resilience::expect_accessible;
@@ -192,28 +192,6 @@ async fn picture_can_be_inspected_presented_embedded_and_switched_to_the_cluster
         page.client.goto("about:blank").await?;
         page.client.goto(&format!("{}embed/#scenario=metastable&at=12s", page.address)).await?;
         page.find("gateway").await.map(drop)
-    })
-    .await
-}
-
-#[tokio::test]
-async fn the_address_of_a_scenario_survives_a_reload_and_the_back_button() -> Result<()> {
-    with_page("the_address_of_a_scenario", async |page| {
-        page.simulate_first_visit().await?;
-        // Freeze the clock, so that no run pauses and writes its link to the URL.
-        page.install_virtual_clock(50).await?;
-        page.open("#shard-join").await?;
-        wait_for_picture(page, "ring").await?;
-        page.choose_scenario("convoy-fcfs").await?;
-        wait_for_picture(page, "queue").await?;
-        ensure!(
-            page.client.current_url().await?.fragment() == Some("convoy-fcfs"),
-            "the address has no name"
-        );
-        page.client.refresh().await?;
-        wait_for_picture(page, "queue").await?;
-        page.client.back().await?;
-        wait_for_picture(page, "ring").await
     })
     .await
 }

@@ -24,6 +24,7 @@ async fn the_opening_is_the_sandbox_with_few_controls() -> Result<()> {
         page.simulate_first_visit().await?;
         page.open("").await?;
         page.expect_text("scenario", &["Raft sandbox"]).await?;
+        ensure!(page.client.find(Locator::Css("h1")).await?.text().await? == "Switchyard");
         page.set_playing(false).await?;
         for (width, height) in [(1366, 650), (390, 664)] {
             page.set_viewport(width, height).await?;
@@ -80,12 +81,15 @@ async fn the_chooser_has_twelve_pictures_a_search_and_the_gallery() -> Result<()
 #[tokio::test]
 async fn build_offers_the_templates_each_time_and_keeps_the_run() -> Result<()> {
     with_page("build_link", async |page| {
+        let is_current = |name| format!("one('.top [aria-current=true]').innerText === '{name}'");
         page.open_at("stride", Time(3_000_000)).await?;
         for _ in 0..2 {
             page.client.find(Locator::LinkText("Build")).await?.click().await?;
             page.find("templates").await?;
+            page.wait_for_js("Build", &is_current("Build")).await?;
             page.press(&[Key::Escape]).await?;
             page.wait_for_js("the dialog to close", "!one('dialog')").await?;
+            page.wait_for_js("Play", &is_current("Play")).await?;
         }
         ensure!(page.current_link().await?.at == Time(3_000_000));
         Ok(())
