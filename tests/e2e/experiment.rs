@@ -60,8 +60,7 @@ async fn a_headline_that_claims_a_difference_opens_with_both_runs() -> Result<()
 #[ignore = "with --all"]
 async fn an_embed_shows_both_runs_only_with_its_headline() -> Result<()> {
     with_page("embed_compared", async |page| {
-        page.open("").await?;
-        let embed = page.client.current_url().await?.join("../embed/")?;
+        let embed = format!("{}embed/", page.address);
         let address = |views| format!("{embed}?scenario=convoy-sjf&at=7s&views={views}");
         page.client.goto(&address("headline")).await?;
         page.expect_text("picture", &["done at 3 s", "whole run: mean wait 17 s"]).await?;

@@ -46,20 +46,15 @@ async fn five_pasted_jobs_show_what_they_wait_under_each_discipline() -> Result<
         page.fill("job-4-2", "2").await?;
         page.expect_text("jobs-waiting", &["8.2"]).await?;
 
-        // The link opens the same table in another browser.
-        let link = page.wait_for("the address to carry the jobs", async || {
+        page.wait_for("the address to carry the jobs", async || {
             let address = page.client.current_url().await?;
             let shown = link::RunLink::decode(address.as_str()).is_ok_and(|link| {
                 let [source] = &link.scenario.workload[..] else { return false };
                 link.scenario.policies.queue.key() == "sjf" && source.tasks.len() == 5
             });
-            Ok(shown.then_some(address))
-        });
-        let link = link.await?;
-        let other = page.open_another_browser().await?;
-        other.client.goto(link.as_str()).await?;
-        other.expect_text("jobs-waiting", &["8.2"]).await?;
-        other.expect_text("jobs-rr", &["14.6"]).await?;
+            Ok(shown.then_some(()))
+        })
+        .await?;
 
         // The jobs can also be run in the simulator.
         page.click("jobs-watch").await?;

@@ -182,9 +182,7 @@ async fn without_workers_the_ring_of_replicas_has_the_whole_width() -> Result<()
 #[ignore = "with --all"]
 async fn an_embedded_comparison_has_all_its_lanes() -> Result<()> {
     with_page("an_embedded_comparison", async |page| {
-        page.open_default().await?;
-        let address = page.client.current_url().await?.join("../embed/?scenario=protocols-order&at=900ms")?;
-        page.client.goto(address.as_str()).await?;
+        page.load("embed/?scenario=protocols-order&at=900ms").await?;
         let read_logs =
             "return [...document.querySelectorAll('.protocols tr')].filter(row => row.cells[0].textContent == 'End of the latest log')
                 .flatMap(row => [...row.querySelectorAll('td')]).map(log => log.textContent.replace(/[^A-Z]/g, ''))";

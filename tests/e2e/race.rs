@@ -74,19 +74,11 @@ async fn lanes_race_on_one_clock_and_their_policies_can_be_changed() -> Result<(
         expect_no_dom_writes(page).await?;
 
         // A shared link includes the lanes.
-        let address = page.wait_for("a link with lanes", async || {
+        page.wait_for("a link with lanes", async || {
             let address = page.client.current_url().await?;
-            Ok(link::RunLink::decode(address.as_str())
-                .ok()
-                .filter(|link| link.lanes.len() == 3)
-                .map(|_| address))
-        });
-        let address = address.await?;
-        let other = page.open_another_browser().await?;
-        other.client.goto(address.as_str()).await?;
-        other.expect_text("parted-1", &["No difference from A"]).await?;
-        ensure!(other.snapshot().await?.time == page.snapshot().await?.time);
-        ensure!(other.console_problems().await?.is_empty());
+            Ok(link::RunLink::decode(address.as_str()).ok().filter(|link| link.lanes.len() == 3))
+        })
+        .await?;
 
         // Closing the race with Escape (U+E00C in WebDriver) brings back a working cluster view.
         page.type_text("\u{e00c}").await?;

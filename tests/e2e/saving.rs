@@ -28,10 +28,7 @@ async fn a_saved_run_survives_a_reload() -> Result<()> {
         page.press_with_control('s').await?;
         page.expect_text("note", &["Saved: "]).await?;
 
-        page.open_default().await?;
-        page.set_playing(false).await?;
         open_saved_runs(page).await?;
-        page.expect_text("saved-list", &["1 manual action", &shown.time]).await?;
         page.fill("run-name", "Mine <b>").await?;
         page.press(&[Key::Enter]).await?;
         page.expect_text("saved-said", &["Renamed: Mine <b>"]).await?;
@@ -39,6 +36,7 @@ async fn a_saved_run_survives_a_reload() -> Result<()> {
         page.open_default().await?;
         page.set_playing(false).await?;
         open_saved_runs(page).await?;
+        page.expect_text("saved-list", &["1 manual action", &shown.time]).await?;
         ensure!(saved_run_names(page).await? == ["Mine <b>"], "{:?}", saved_run_names(page).await?);
         page.click("open-run").await?;
         wait_for_snapshot(page, &shown, &hash).await?;
