@@ -71,9 +71,11 @@ async fn a_mouse_earns_three_stars_in_every_level_and_the_closing_card() -> Resu
 #[tokio::test]
 async fn keys_and_a_finger_earn_three_stars() -> Result<()> {
     with_page("beat_by_keys_and_touch", async |page| {
-        page.load("play/#schedule=6").await?;
-        page.wait_for_js("the focus", "document.activeElement.id === 'game-task'").await?;
-        play_optimally(page, &beat::levels()[5], Device::Keys).await?;
+        for index in [2, 5] {
+            page.load(&format!("play/#schedule={}", index + 1)).await?;
+            page.wait_for_js("the focus", "document.activeElement.id === 'game-task'").await?;
+            play_optimally(page, &beat::levels()[index], Device::Keys).await?;
+        }
         page.press(&[Key::Backspace]).await?;
         page.expect_text("game-words", &["G goes to w2, and waits 0 s", "H has arrived"]).await?;
 

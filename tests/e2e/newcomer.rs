@@ -5,7 +5,6 @@ use crate::harness::{Page, sample_evenly, with_page};
 use crate::leader::{control_nodes, wait_for_leader};
 use anyhow::{Result, ensure};
 use switchyard::clock::Time;
-use xtask::scope::is_full_run;
 
 /// Time on the page's clock between two polls.
 const STEP_MS: u32 = 500;
@@ -72,11 +71,6 @@ async fn one_click_crashes_the_leader_and_the_page_reports_the_outcome() -> Resu
                 (top().await? - before).abs() < 2.0,
                 "{width} px: the button moved under the finger"
             );
-
-            // The width decides the layout, but not the course of the election.
-            if width != 1440 && !is_full_run() {
-                continue;
-            }
             advance_until_text(page, "narration", &["for votes"], CAPTION_MS).await?;
             let elapsed_ms =
                 advance_until_text(page, "lead", &["no task was lost"], 29_000).await?;
