@@ -3,24 +3,6 @@
 use crate::measurements::{assert_metric, assert_variants, measure};
 use switchyard_support::Edited as _;
 
-/// At 76 s, the first task has done 304 s of work, and the second 71 s.
-#[test]
-fn reclaiming_loses_the_least_work() {
-    let scenario = "
-nodes: [{name: fast, speed: 4}, {}]
-policies: {binding: late}
-batch:
-  reclaim: true
-  queues: [{name: a}, {name: b}]
-  jobs:
-    - {name: i, queue: a, stages: [{tasks: 1, service: {fixed: 500s},
-        checkpoint: {every: 100s, cost: 0s}}]}
-    - {name: j, queue: a, arrival: 5s, stages: [{tasks: 1, service: {fixed: 500s},
-        checkpoint: {every: 100s, cost: 0s}}]}
-    - {name: k, queue: b, arrival: 76s, stages: [{tasks: 1, service: {fixed: 10s}}]}";
-    assert_metric(scenario, "batch.wasted", 1.0);
-}
-
 #[test]
 fn wasted_time_is_the_time_that_the_lost_work_took() {
     let scenario = "
@@ -41,38 +23,6 @@ batch:
   queues: [{name: a, max: 0.2}]
   jobs: [{name: j, queue: a, stages: [{tasks: 10, service: {fixed: 10s}}]}]";
     assert_variants(scenario, &["fcfs", "processor_sharing"], "makespan", 50.0);
-}
-
-/// At 50 s, the first task has done 10 s + 4 s of work, and the second 45 s.
-#[test]
-fn reclaiming_sees_that_a_slowed_task_has_done_less() {
-    let scenario = "
-nodes: [{name: slowed}, {}]
-policies: {binding: late}
-script: [{at: 10s, slow: {node: slowed, factor: 0.1}}]
-batch:
-  reclaim: true
-  queues: [{name: a}, {name: b}]
-  jobs:
-    - {name: i, queue: a, stages: [{tasks: 1, service: {fixed: 500s}}]}
-    - {name: j, queue: a, arrival: 5s, stages: [{tasks: 1, service: {fixed: 500s}}]}
-    - {name: k, queue: b, arrival: 50s, stages: [{tasks: 1, service: {fixed: 10s}}]}";
-    assert_metric(scenario, "batch.wasted", 50.0);
-}
-
-#[test]
-fn a_fetch_that_outlasts_the_gap_is_not_backfilled() {
-    let scenario = "
-nodes: [{count: 2}]
-network: {bandwidth: 1}
-policies: {binding: late}
-batch:
-  jobs:
-    - {name: first, stages: [{tasks: 1, service: {fixed: 30s}}]}
-    - {name: gang, arrival: 1s, stages: [{tasks: 2, gang: 2, service: {fixed: 10s}}]}
-    - {name: small, arrival: 2s, stages: [{tasks: 3, service: {fixed: 5s},
-        input: {size: 100, replicas: 1}}]}";
-    assert_metric(scenario, "jobs.gang.wait", 29.0);
 }
 
 #[test]
@@ -144,23 +94,6 @@ batch:
     }
 }
 
-/// The two small tasks would lose 8 s each, and the wide one 2 × 5 s.
-#[test]
-fn reclaiming_takes_the_node_that_loses_the_least_in_total() {
-    let scenario = "
-nodes: [{count: 2, cpu: 2}]
-policies: {binding: late}
-workload: [{tasks: [{work: 5s, cpu: 2}]}]
-batch:
-  reclaim: true
-  queues: [{name: a}, {name: b}]
-  jobs:
-    - {name: small, queue: b, arrival: 2s, stages: [{tasks: 2, service: {fixed: 500s}}]}
-    - {name: wide, queue: b, arrival: 5s, stages: [{tasks: 1, cpu: 2, service: {fixed: 500s}}]}
-    - {name: ja, queue: a, arrival: 10s, stages: [{tasks: 1, cpu: 2, service: {fixed: 10s}}]}";
-    assert_metric(scenario, "batch.wasted", 10.0);
-}
-
 /// A task of `workload` needs the whole node, which is free at 5 s.
 const WAITING_TASK: &str = "
 nodes: [{cpu: 4}]
@@ -188,24 +121,6 @@ fn jobs_do_not_delay_a_waiting_task() {
 fn a_short_job_fills_the_gap_before_a_waiting_task_unless_the_order_is_strict() {
     assert_metric(WAITING_TASK, "jobs.short.wait", 0.0);
     assert_metric(&WAITING_TASK.edited("backfill", "strict"), "jobs.short.wait", 7.0);
-}
-
-/// The task waits for the large node, which has an idle processor. The job reclaims the small one.
-#[test]
-fn reclaiming_avoids_the_node_that_a_task_waits_for() {
-    let scenario = "
-nodes: [{cpu: 3}, {cpu: 2}]
-policies: {binding: late}
-workload: [{class: wide, tasks: [{work: 5s, cpu: 3, arrival: 2s}]}]
-batch:
-  reclaim: true
-  queues: [{name: a}, {name: b}]
-  jobs:
-    - {name: first, queue: b, stages: [{tasks: 1, cpu: 2, service: {fixed: 5s}}]}
-    - {name: jb, queue: b, stages: [{tasks: 1, cpu: 2, service: {fixed: 500s}}]}
-    - {name: ja, queue: a, arrival: 3s, stages: [{tasks: 1, service: {fixed: 100s}}]}";
-    assert_metric(scenario, "classes.wide.response.max", 3.0);
-    assert_metric(scenario, "jobs.ja.wait", 0.0);
 }
 
 const GANG_BEHIND_CONTAINER: &str = "
@@ -257,21 +172,6 @@ batch:
     }
 }
 
-/// The later job fits on the small node, but the `max` does not admit both.
-#[test]
-fn a_job_that_waits_for_a_node_keeps_its_share_of_a_max() {
-    let scenario = "
-nodes: [{cpu: 6}, {cpu: 2}]
-policies: {binding: late}
-batch:
-  queues: [{name: p, max: 0.5}, {name: b}]
-  jobs:
-    - {name: first, queue: b, stages: [{tasks: 1, cpu: 6, service: {fixed: 5s}}]}
-    - {name: wide, queue: p, arrival: 1s, stages: [{tasks: 1, cpu: 4, service: {fixed: 10s}}]}
-    - {name: later, queue: p, arrival: 2s, stages: [{tasks: 1, service: {fixed: 500s}}]}";
-    assert_metric(scenario, "jobs.wide.wait", 4.0);
-}
-
 #[test]
 fn a_guarantee_goes_before_the_reservation_of_a_borrower() {
     let scenario = "
@@ -288,51 +188,6 @@ batch:
     assert_variants(scenario, &["false"], "jobs.gang.wait", 499.0);
     let same_queue = scenario.edited("queue: c", "queue: a");
     assert_variants(&same_queue, &["true"], "jobs.gang.wait", 499.0);
-}
-
-#[test]
-fn a_job_that_waits_at_a_max_keeps_its_node() {
-    let scenario = "
-nodes: [{name: big, cpu: 4}, {name: small, cpu: 2}]
-policies: {binding: late}
-batch:
-  queues: [{name: x, max: 0.84}]
-  jobs:
-  - {name: j0, queue: x, stages: [{tasks: 1, service: {fixed: 10s}}]}
-  - {name: j1, queue: x, stages: [{tasks: 1, service: {fixed: 10s}}]}
-  - {name: wide, queue: x, arrival: 2s, stages: [{tasks: 1, cpu: 4, service: {fixed: 60s}}]}
-  - {name: late, queue: x, arrival: 3s, stages: [{tasks: 1, service: {fixed: 1000s}}]}";
-    assert_metric(scenario, "jobs.wide.wait", 8.0);
-}
-
-#[test]
-fn a_gang_leaves_the_node_for_which_a_placement_policy_waits() {
-    let scenario = "
-nodes: [{name: fast, cpu: 2, speed: 10}, {name: slow, cpu: 2}]
-policies: {binding: late, place: min_min}
-workload:
-- {class: h, tasks: [{work: 100s}, {work: 1000s, cpu: 2, arrival: 1s}]}
-batch:
-  jobs:
-    - {name: j, arrival: 2s, stages: [{tasks: 3, gang: 3, service: {fixed: 5000s}}]}";
-    assert_metric(scenario, "classes.h.wait.max", 9.0);
-}
-
-/// The job `young` loses 120 s on its node. The other node needs only `old`, which loses 180 s.
-#[test]
-fn reclaiming_compares_nodes_by_the_victims_that_are_needed() {
-    let scenario = "
-nodes: [{name: v, cpu: 3}, {name: u, cpu: 4}]
-policies: {binding: late}
-batch:
-  reclaim: true
-  queues: [{name: a}, {name: b}]
-  jobs:
-    - {name: small, queue: b, stages: [{tasks: 1, cpu: 1, service: {fixed: 500s}}]}
-    - {name: old, queue: b, arrival: 40s, stages: [{tasks: 1, cpu: 3, service: {fixed: 500s}}]}
-    - {name: young, queue: b, arrival: 60s, stages: [{tasks: 1, cpu: 3, service: {fixed: 500s}}]}
-    - {name: claim, queue: a, arrival: 100s, stages: [{tasks: 1, cpu: 3, service: {fixed: 10s}}]}";
-    assert_metric(scenario, "batch.wasted", 120.0);
 }
 
 /// The first node goes on with the task after it is declared dead.

@@ -18,16 +18,6 @@ script: [{{at: 10s, {fault}: old}}]"
     }
 }
 
-#[test]
-fn a_partition_heals_after_both_sides_have_forgotten_each_other() {
-    let scenario = "until: 200s
-nodes: [{count: 4}]
-policies: {detect: gossip}
-workload: [{class: r, start: 150s, arrivals: {deterministic: {every: 1s}}, limit: 4, service: 1s}]
-script: [{at: 10s, isolate: w1}, {at: 100s, heal: all}]";
-    assert_metric(scenario, "workers.w1.finished", 1.0);
-}
-
 /// Returns a scenario whose control plane has no leader from 10 s until the second `back`.
 fn without_leader(protocol: &str, back: u32, more_steps: &str) -> String {
     format!(
@@ -53,13 +43,4 @@ fn a_crash_during_the_time_without_a_leader_is_detected() {
     let scenario = without_leader("raft", 100, "{at: 20s, crash: w3},");
     assert_metric(&scenario, "detector.detected", 1.0);
     assert_metric(&scenario, "detector.false_alarms", 0.0);
-}
-
-#[test]
-fn a_new_member_does_not_revive_a_forgotten_one() {
-    let scenario = "until: 150s
-nodes: [{count: 4}]
-policies: {detect: gossip}
-script: [{at: 10s, isolate: w1}, {at: 100s, add_node: {cpu: 1}}]";
-    assert_metric(scenario, "detector.false_alarms", 1.0);
 }

@@ -39,6 +39,7 @@ mod random_services;
 mod recomputed;
 mod recovery;
 mod routing;
+mod scenarios;
 #[cfg(not(target_arch = "wasm32"))]
 mod seeds;
 mod sessions;

@@ -1,6 +1,6 @@
 //! Tests of the policies that decide by how far running tasks have come.
 
-use crate::measurements::{assert_metric, assert_variants};
+use crate::measurements::assert_variants;
 
 /// The first node has 1 s left, and the second 59 s.
 #[test]
@@ -21,16 +21,6 @@ workload:
     assert_variants(scenario, &variants, "classes.last.turnaround.max", 2.0);
 }
 
-#[test]
-fn a_tier_leaves_out_the_work_that_is_done() {
-    let scenario = "
-nodes: [{count: 2}]
-policies: {balance: greedy, client: {timeout: 500s}}
-workload: [{class: a, threads: 1, tasks: [{work: 100s}, {work: 60s, arrival: 98s},
-        {work: 1s, arrival: 99s}]}]";
-    assert_metric(scenario, "all.wait.max", 1.0);
-}
-
 /// At 90 s, the two tasks on the first node have 10 s left, and the other task has 30 s.
 #[test]
 fn greedy_counts_the_progress_of_preempted_tasks() {
@@ -41,30 +31,6 @@ workload: [{tasks: [{work: 50s}, {work: 60s}, {work: 50s}, {work: 40s, arrival: 
         {work: 100s, arrival: 90s}]}]";
     let variants = ["round_robin", "processor_sharing"];
     assert_variants(scenario, &variants, "makespan", 200.0);
-}
-
-/// At 20 s, the slowed node has 8 s of work left, and the other 4 s.
-#[test]
-fn greedy_sees_that_a_slowed_node_is_behind() {
-    let scenario = "
-nodes: [{name: a}, {name: b}]
-policies: {balance: greedy}
-script: [{at: 0s, slow: {node: a, factor: 0.1}}]
-workload: [{tasks: [{work: 10s}, {work: 24s}, {work: 1s, arrival: 20s}]}]";
-    assert_metric(scenario, "all.wait.max", 4.0);
-}
-
-/// Each message takes 1 s. The last task is assigned at 102.5 s, just after the first has ended.
-#[test]
-fn greedy_does_not_count_a_task_whose_report_is_on_its_way() {
-    let scenario = "
-nodes: [{count: 2}]
-network: {latency: {fixed: 1s}}
-policies: {balance: greedy}
-workload:
-  - {class: early, tasks: [{work: 100s}, {work: 60s, arrival: 90s}]}
-  - {class: last, tasks: [{work: 1s, arrival: 101.5s}]}";
-    assert_metric(scenario, "classes.last.turnaround.max", 4.0);
 }
 
 /// The fast node is free at 100 s, and needs 10 s.
@@ -163,26 +129,6 @@ workload:
     tasks: [{work: 10s, cpu: 3}, {work: 5s, cpu: 4, arrival: 1s}, {work: 50s, arrival: 2s}]";
     let variants = ["easy", "conservative"];
     assert_variants(scenario, &variants, "all.wait.max", 9.0);
-}
-
-#[test]
-fn srtf_spares_a_task_that_is_nearly_done_after_a_switch() {
-    let scenario = "
-nodes: [{}]
-policies: {binding: late}
-script: [{at: 90s, set_queue: srtf}]
-workload: [{tasks: [{work: 100s}, {work: 50s, arrival: 1s}]}]";
-    assert_metric(scenario, "tally.preempted", 0.0);
-}
-
-/// The burst has 1 s left when the task of 5 s arrives.
-#[test]
-fn srtf_spares_a_burst_that_is_nearly_done() {
-    let scenario = "
-nodes: [{}]
-policies: {binding: late, queue: {srtf: {next_burst: true}}}
-workload: [{tasks: [{work: 20s, io: {every: 10s, length: 10s}}, {work: 5s, arrival: 9s}]}]";
-    assert_metric(scenario, "tally.preempted", 0.0);
 }
 
 /// The two dependents run side by side.

@@ -22,18 +22,6 @@ workload: [{tasks: [{work: 7s}, {work: 8s}, {work: 9s}, {work: 10s}]}]";
     assert_variants(scenario, &variants, "makespan", 5.0);
 }
 
-/// The first node has less work, but two of its cores are free only at 20 s.
-#[test]
-fn a_wide_task_goes_where_enough_cores_are_free_first() {
-    let scenario = "
-nodes: [{cpu: 2}, {cpu: 2}]
-policies: {balance: greedy}
-workload:
-  - {class: a, tasks: [{work: 20s}, {work: 15s}, {work: 15s}]}
-  - {class: wide, tasks: [{work: 1s, cpu: 2, arrival: 1s}]}";
-    assert_metric(scenario, "classes.wide.wait.max", 14.0);
-}
-
 #[test]
 fn a_graph_schedule_uses_all_cores() {
     let scenario = "
@@ -101,16 +89,6 @@ policies: {balance: bandit}
 workload: [{class: tasks, arrivals: {poisson: {rate: 6}}, service: {exponential: {mean: 1s}}}]";
     let turnaround = measure(scenario, "all.turnaround.mean");
     assert!(turnaround < 1.05, "{turnaround}");
-}
-
-/// The four long tasks run together, and the short one after them.
-#[test]
-fn max_min_does_not_take_a_wide_task_for_a_long_one() {
-    let scenario = "
-nodes: [{cpu: 4}]
-policies: {binding: late, place: max_min}
-workload: [{tasks: [{work: 10s}, {work: 10s}, {work: 10s}, {work: 10s}, {work: 2s, cpu: 4}]}]";
-    assert_metric(scenario, "makespan", 12.0);
 }
 
 /// The first three tasks start at once, in whichever order the queue offers them.
