@@ -14,6 +14,8 @@ use std::path::Path;
 type Module = Vec<String>;
 /// The code of each module.
 type Sources = BTreeMap<Module, String>;
+/// The paths in the code of each module.
+type Paths<'a> = BTreeMap<Module, Vec<Vec<&'a str>>>;
 
 #[test]
 fn page_modules_are_layered() {
@@ -112,11 +114,14 @@ fn layering_violations(sources: &Sources, layers: &[&str]) -> Vec<String> {
     let root = tokens(&sources[&Vec::new()]);
     let rank = |name: &str| root.windows(2).position(|pair| pair == ["mod", name]);
 
+    let modules: Paths =
+        sources.iter().map(|(module, code)| (module.clone(), paths(code))).collect();
+
     let mut violations = Vec::new();
     let mut folders = BTreeMap::<&[String], BTreeSet<(&str, &str)>>::new();
-    for (from, code) in sources.iter().filter(|(module, _)| !module.is_empty()) {
+    for (from, own_paths) in modules.iter().filter(|(module, _)| !module.is_empty()) {
         let used: BTreeSet<_> =
-            paths(code).iter().filter_map(|path| resolve(sources, from, path)).collect();
+            own_paths.iter().filter_map(|path| resolve(&modules, from, path)).collect();
         for to in used.into_iter().filter(|to| *to != from) {
             let depth = from.iter().zip(to).take_while(|(left, right)| left == right).count();
             let is_layer = depth == 1 && layers.contains(&from[0].as_str());
@@ -154,7 +159,7 @@ fn layering_violations(sources: &Sources, layers: &[&str]) -> Vec<String> {
 
 /// Returns the module that defines the item that `path` names in the module `from`, following
 /// re-exports. Returns `None` for items of other crates.
-fn resolve<'a>(sources: &'a Sources, from: &[String], path: &[&str]) -> Option<&'a Module> {
+fn resolve<'a>(modules: &'a Paths<'_>, from: &[String], path: &[&str]) -> Option<&'a Module> {
     let mut module = from.to_vec();
     for (index, &name) in path.iter().enumerate() {
         let child = [&module[..], &[name.to_owned()]].concat();
@@ -162,21 +167,20 @@ fn resolve<'a>(sources: &'a Sources, from: &[String], path: &[&str]) -> Option<&
             "crate" => module.clear(),
             "super" => drop(module.pop()),
             "self" => {}
-            _ if sources.contains_key(&child) => module = child,
+            _ if modules.contains_key(&child) => module = child,
             _ if index == 0 => return None,
             _ => {
-                let imports = paths(&sources[&module]);
-                let import = imports
+                let import = modules[&module]
                     .iter()
                     .find(|import| import.last() == Some(&name) && import[..] != *path);
-                if let Some(origin) = import.and_then(|import| resolve(sources, &module, import)) {
+                if let Some(origin) = import.and_then(|import| resolve(modules, &module, import)) {
                     return Some(origin);
                 }
                 break;
             }
         }
     }
-    sources.get_key_value(&module).map(|(module, _)| module)
+    modules.get_key_value(&module).map(|(module, _)| module)
 }
 
 /// Returns every path in `code` that has several segments, with the braces of imports expanded.

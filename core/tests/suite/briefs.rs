@@ -13,7 +13,7 @@ use switchyard::scenario::{Input, from_text};
 use switchyard::world::World;
 use switchyard_api::class::{CodeVerdict, GradedClass};
 use switchyard_api::exercise::{
-    self, Assignment, BRIEFS, CodeError, Design, DesignBrief, ReplayMatch, SeedRun,
+    self, Assignment, BRIEFS, CodeError, Design, DesignBrief, ReplayMatch, SeedResult, SeedRun,
 };
 use switchyard_api::markup::Lang;
 use switchyard_support::Edited as _;
@@ -60,8 +60,11 @@ fn for_each_builtin(check: impl Fn(&str, &DesignBrief, &Designs)) {
 }
 
 fn passes(brief: &DesignBrief, design: &Design, seed: u64) -> bool {
-    let result = brief.check_seed(design, seed).unwrap();
-    (0..brief.goals().len()).all(|goal| brief.verdict(goal, &result).passed)
+    meets_all_goals(brief, &brief.check_seed(design, seed).unwrap())
+}
+
+fn meets_all_goals(brief: &DesignBrief, result: &SeedResult) -> bool {
+    (0..brief.goals().len()).all(|goal| brief.verdict(goal, result).passed)
 }
 
 fn design(text: &str) -> Design {
@@ -152,8 +155,9 @@ fn rejecting_most_requests_fails() {
 #[test]
 fn a_lucky_seed_is_not_enough() {
     for_each_builtin(|key, brief, designs| {
-        assert!(brief.seeds().into_iter().any(|seed| passes(brief, &designs.lucky, seed)), "{key}");
-        assert!(!brief.is_passed(&brief.check(&designs.lucky).unwrap()), "{key}");
+        let results = brief.check(&designs.lucky).unwrap();
+        assert!(results.iter().any(|result| meets_all_goals(brief, result)), "{key}");
+        assert!(!brief.is_passed(&results), "{key}");
     });
 }
 

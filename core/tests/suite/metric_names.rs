@@ -1,6 +1,7 @@
 //! A metric means the same in expectations, conditions, goals and comparisons, whatever its class,
 //! node or other item is called.
 
+use std::collections::{BTreeMap, BTreeSet};
 use switchyard::clock::Time;
 use switchyard::diagnosis::Goal;
 use switchyard::scenario::{Bounds, Scenario};
@@ -34,26 +35,35 @@ fn parse(system: &str, name: &str) -> Scenario {
     Scenario::parse(&format!("version: 1\nuntil: 3s{system}").replace("NAME", name)).unwrap()
 }
 
-/// Returns the value of the metric `pattern` for an item called `name`, and how it is interpreted.
-fn measure(system: &str, pattern: &str, name: &str) -> (Option<f64>, String) {
-    let expect = format!("expect: {{'{pattern}': 0, '\"{pattern}\" >= 0': true}}");
-    let scenario = parse(&format!("{system}\n{expect}"), name);
+/// Returns the value of each of the metric `patterns` for an item called `name`, and how it is
+/// interpreted.
+fn measure(system: &str, patterns: &[String], name: &str) -> Vec<(Option<f64>, String)> {
+    let expectations: BTreeSet<_> = patterns
+        .iter()
+        .map(|pattern| format!("'{pattern}': 0, '\"{pattern}\" >= 0': true"))
+        .collect();
+    let expect = Vec::from_iter(expectations).join(", ");
+    let scenario = parse(&format!("{system}\nexpect: {{{expect}}}"), name);
     let mut world = World::new(&scenario).unwrap();
     world.run(Time::NEVER, &mut ());
-
-    let metric = pattern.replace("NAME", name);
     let view = world.view();
-    let condition = measured_value(&view, &world, &format!("'{metric}' >= 0"));
-    let compared = ComparedMetric::parse(&metric, &scenario).unwrap();
-    let goal = Goal::new(&metric, Bounds { min: None, max: Some(1.0) });
-    let goal = goal.map(|goal| (goal.kind, goal.class() == Some(name)));
-    let meaning = (condition, goal, metric_unit(&metric), compared.unit_and_direction());
-    (compared.value(&view, &world), format!("{meaning:?}"))
+
+    let mut measurements = Vec::new();
+    for pattern in patterns {
+        let metric = pattern.replace("NAME", name);
+        let condition = measured_value(&view, &world, &format!("'{metric}' >= 0"));
+        let compared = ComparedMetric::parse(&metric, &scenario).unwrap();
+        let goal = Goal::new(&metric, Bounds { min: None, max: Some(1.0) });
+        let goal = goal.map(|goal| (goal.kind, goal.class() == Some(name)));
+        let meaning = (condition, goal, metric_unit(&metric), compared.unit_and_direction());
+        measurements.push((compared.value(&view, &world), format!("{meaning:?}")));
+    }
+    measurements
 }
 
 #[test]
 fn renaming_an_item_changes_none_of_its_metrics() {
-    let mut with_value = 0;
+    let mut patterns_by_system = BTreeMap::<&str, Vec<String>>::new();
     for metric in METRICS {
         let pattern = metric.key.replace("all.", "classes.NAME.");
         let pattern = pattern.replace("STAT", "p99.9").replace("REASON", "timeout");
@@ -63,11 +73,18 @@ fn renaming_an_item_changes_none_of_its_metrics() {
             Some(_) => TIERS,
             None => continue,
         };
+        patterns_by_system.entry(system).or_default().push(pattern);
+    }
 
-        let expected = measure(system, &pattern, "plain");
-        with_value += usize::from(expected.0.is_some());
+    let mut with_value = 0;
+    for (system, patterns) in patterns_by_system {
+        let expected = measure(system, &patterns, "plain");
+        with_value += expected.iter().filter(|(value, _)| value.is_some()).count();
         for name in NAMES {
-            assert_eq!(measure(system, &pattern, name), expected, "{pattern} for {name}");
+            let measured = measure(system, &patterns, name);
+            for (index, pattern) in patterns.iter().enumerate() {
+                assert_eq!(measured[index], expected[index], "{pattern} for {name}");
+            }
         }
     }
     assert!(with_value > 50, "{with_value}");
@@ -75,7 +92,8 @@ fn renaming_an_item_changes_none_of_its_metrics() {
 
 #[test]
 fn a_longer_name_does_not_hide_the_metrics_of_a_shorter_one() {
-    assert_eq!(measure(TIERS, "layers.db.latency.max", "db.latency").0, Some(0.101));
+    let measured = measure(TIERS, &["layers.db.latency.max".to_owned()], "db.latency");
+    assert_eq!(measured[0].0, Some(0.101));
 }
 
 #[test]

@@ -143,14 +143,21 @@ impl Sink for MessageSink {
 
 #[test]
 fn released_completion_codes_still_verify() {
-    for release in releases() {
-        assert_codes_verify(&read(&release.join("codes.txt")));
-    }
+    assert_codes_verify(released_codes().iter().map(String::as_str));
 }
 
-/// Asserts that each line of `codes` is a valid completion code.
-pub fn assert_codes_verify(codes: &str) {
-    let rejections = codes.lines().filter_map(|code| {
+/// Returns the completion codes of all releases.
+pub fn released_codes() -> BTreeSet<String> {
+    let mut codes = BTreeSet::new();
+    for release in releases() {
+        codes.extend(read(&release.join("codes.txt")).lines().map(str::to_owned));
+    }
+    codes
+}
+
+/// Asserts that each of `codes` is a valid completion code.
+pub fn assert_codes_verify<'a>(codes: impl Iterator<Item = &'a str>) {
+    let rejections = codes.filter_map(|code| {
         let name = exercise::exercise_name_in_code(code);
         let error = if name.and_then(exercise::puzzle::solutions).is_some() {
             exercise::puzzle::verify(code).err()?

@@ -4,7 +4,7 @@
 #![cfg(not(target_arch = "wasm32"))]
 #![cfg(feature = "cli")]
 
-use crate::released::{assert_codes_verify, copy_folder, read};
+use crate::released::{assert_codes_verify, copy_folder, read, released_codes};
 use serde::Deserialize;
 use serde::de::DeserializeOwned;
 use serde_json::Value;
@@ -76,8 +76,11 @@ fn links_replay_to_their_fingerprints() {
 
 #[test]
 fn completion_codes_verify() {
+    // Each code takes a run to verify, and `released_completion_codes_still_verify` has most of them.
+    let released = released_codes();
     for release in releases() {
-        assert_codes_verify(&read(&release.join("codes.txt")));
+        let codes = read(&release.join("codes.txt"));
+        assert_codes_verify(codes.lines().filter(|code| !released.contains(*code)));
     }
 }
 

@@ -188,16 +188,20 @@ mod tests {
     use super::*;
     use crate::reference::lessons::Lessons;
     use std::collections::BTreeSet;
+    use std::sync::LazyLock;
 
     const TABLES: [&[(&str, &[&str])]; 3] = [LESSONS, MANUAL_CHAPTERS, REFERENCE_PAGES];
 
+    /// The English pages, which take seconds to read.
+    static ENGLISH: LazyLock<RelatedPages> =
+        LazyLock::new(|| RelatedPages::read(Lang::En).unwrap());
+
     #[test]
     fn every_scenario_is_listed_with_a_page_or_demonstrates_its_policy() {
-        let related = RelatedPages::read(Lang::En).unwrap();
         let mut unexplained = Vec::new();
         for (key, _) in builtin::TITLES {
             let is_listed = TABLES.iter().any(|table| find_page(table, key).is_some());
-            let demo = related.main_policy(key).unwrap().and_then(PolicyInfo::demo_scenario);
+            let demo = ENGLISH.main_policy(key).unwrap().and_then(PolicyInfo::demo_scenario);
             if !is_listed && demo != Some(key) {
                 unexplained.push(key);
             }
@@ -207,8 +211,8 @@ mod tests {
 
     #[test]
     fn every_scenario_links_to_pages_that_exist_in_both_languages() {
-        for lang in [Lang::En, Lang::Zh] {
-            let related = RelatedPages::read(lang).unwrap();
+        let chinese = RelatedPages::read(Lang::Zh).unwrap();
+        for (lang, related) in [(Lang::En, &*ENGLISH), (Lang::Zh, &chinese)] {
             for (key, _) in builtin::TITLES {
                 assert!(!related.for_scenario(key).unwrap().is_empty(), "{key}");
             }
@@ -239,7 +243,6 @@ mod tests {
 
     #[test]
     fn a_scenario_leads_to_its_own_subject_and_not_to_a_similar_one() {
-        let related = RelatedPages::read(Lang::En).unwrap();
         let cases: [(&str, &[&str]); 7] = [
             ("convoy-fcfs", &["learn/en/shortest.html", "reference/en/queue-fcfs.html"]),
             ("detect-swim", &["learn/en/detectors.html", "reference/en/detect-swim.html"]),
@@ -252,7 +255,7 @@ mod tests {
             ("autoscaler-settles", &["learn/en/autoscaling.html"]),
         ];
         for (key, expected) in cases {
-            let links = related.for_scenario(key).unwrap();
+            let links = ENGLISH.for_scenario(key).unwrap();
             let pages: Vec<_> = links.iter().map(|link| &link.href["../../".len()..]).collect();
             assert_eq!(pages, expected, "{key}");
         }

@@ -1,4 +1,5 @@
 use super::*;
+use std::collections::BTreeSet;
 use switchyard_api::exercise::beat::{Level, Resemblance, ScoreKind, levels};
 use switchyard_api::rng::Rng;
 use switchyard_diagram::svg::Area;
@@ -87,8 +88,13 @@ fn check_ending(play: &Play) {
 fn every_sentence_of_an_ending_agrees_with_its_boards() {
     for level in levels() {
         let mut rng = Rng::stream(1, level.key);
+        // Careful plays often have the same moves.
+        let mut checked = BTreeSet::new();
         for _ in 0..quick_or_full(40, 200) {
-            check_ending(random_plays(level, &mut rng).last().unwrap());
+            let play = random_plays(level, &mut rng).pop().unwrap();
+            if checked.insert(play.text()) {
+                check_ending(&play);
+            }
         }
     }
 }
@@ -104,7 +110,10 @@ fn overlaps(first: Area, second: Area) -> bool {
 fn a_board_offers_each_option_and_no_two_bars_overlap() {
     for level in levels() {
         let mut rng = Rng::stream(2, level.key);
-        for play in (0..20).flat_map(|_| random_plays(level, &mut rng)) {
+        // Many plays begin with the same moves.
+        let mut checked = BTreeSet::new();
+        let plays = (0..20).flat_map(|_| random_plays(level, &mut rng));
+        for play in plays.filter(|play| checked.insert(play.text())) {
             let Some(decision) = play.decision() else { continue };
             let context = format!("{}: {}", level.key, play.text());
             let board = board(&play, Lang::En);
