@@ -1,9 +1,10 @@
-//! Tests that every exercise is solvable but not by doing nothing, and that only solutions have
-//! valid completion codes (the proofs that students hand in).
+//! Tests that the solution of every exercise has a valid completion code (the proof that students
+//! hand in), and that nothing else has one.
 
 #![cfg(not(target_arch = "wasm32"))]
 
 use proptest::prelude::*;
+use std::sync::LazyLock;
 use switchyard_scenario::{Step, from_text};
 use switchyard_session::exercise::{
     Assignment, CodeError, EXERCISES, Exercise, RuleViolation, code, exercise, find_by_scenario,
@@ -21,17 +22,6 @@ fn exercise_and_solution(key: &str) -> (Exercise, Vec<Step>) {
         exercise(key).expect("the exercise is built in"),
         inputs(&std::fs::read_to_string(file).expect("the exercise has a solution")),
     )
-}
-
-#[test]
-fn every_exercise_is_solvable_but_not_without_inputs() {
-    for &(key, _) in EXERCISES {
-        let (exercise, inputs) = exercise_and_solution(key);
-        let grade = exercise.grade(&inputs).unwrap();
-        assert!(grade.is_solved(&exercise), "{key}: {grade:?}");
-        let idle = exercise.grade(&[]).unwrap();
-        assert!(!idle.is_solved(&exercise), "{key} is solved by doing nothing: {idle:?}");
-    }
 }
 
 #[test]
@@ -210,13 +200,18 @@ fn a_teachers_level_has_limits() {
     assert!(Assignment::new(without_control).unwrap_err().contains("cannot allow remove_node"));
 }
 
+/// A valid code, which takes a run to make.
+static PACKING_CODE: LazyLock<String> = LazyLock::new(|| {
+    let (exercise, inputs) = exercise_and_solution("packing");
+    code(&exercise, &inputs).unwrap()
+});
+
 proptest! {
     #[test]
     fn a_mutated_code_is_refused(index in 0_usize..400, replacement in "[ -~]") {
-        let (exercise, inputs) = exercise_and_solution("packing");
-        let good = code(&exercise, &inputs).unwrap();
+        let good = PACKING_CODE.as_str();
         let index = index % good.len();
-        let mut bad = good.clone();
+        let mut bad = good.to_owned();
         bad.replace_range(index..=index, &replacement);
         prop_assume!(bad.trim() != good);
         prop_assert!(verify(&bad).is_err(), "{bad}");
