@@ -93,15 +93,14 @@ fn every_built_in_scenario_keeps_its_fingerprint_after_an_edit_and_its_opposite(
         }
 
         let before = tried;
+        let original = std::cell::LazyCell::new(|| fingerprint(&scenario));
         for [edit, opposite] in edits_with_inverses(&system) {
             // A rejected edit leaves the scenario unchanged.
             let Ok(changed) = apply_edit(&scenario, &edit) else { continue };
             tried += 1;
             // Equal scenarios have equal runs, so only differing ones need to be run.
             match apply_edit(&changed, &opposite) {
-                Ok(restored)
-                    if restored == scenario || fingerprint(&restored) == fingerprint(&scenario) => {
-                }
+                Ok(restored) if restored == scenario || fingerprint(&restored) == *original => {}
                 restored => failures.push(format!("{key}: {edit:?}: {:?}", restored.err())),
             }
         }
