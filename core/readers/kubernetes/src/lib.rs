@@ -52,7 +52,7 @@ pub use resource::format_amount;
 pub use sentence::{Phrase, Sentence, fill_template, format_duration, format_name_list};
 pub use share::{LINK_PREFIX, NameHandling, export_for_sharing, from_link, to_link};
 pub use snapshot::{ClusterError, Snapshot};
-pub use what_if::{Change, Move, Setback, SetbackKind, WhatIf};
+pub use what_if::{Change, Eviction, Evictions, Move, Setback, SetbackKind, WhatIf};
 
 /// A made-up cluster of twelve nodes in three zones, with pods that are pending.
 pub const EXAMPLE: &str = switchyard_base::static_text!("clusters/shop.yaml");

@@ -5,6 +5,8 @@
 mod queue;
 mod run;
 
+pub use run::{Eviction, Evictions};
+
 use super::detail::Detail;
 use super::pod::Controller;
 use super::sentence::{Phrase, Sentence, format_duration, format_name_list};

@@ -9,6 +9,7 @@ mod changes;
 mod evictions;
 mod report;
 
+pub use evictions::{Eviction, Evictions};
 pub use report::Caveats;
 
 use super::queue::Queue;
@@ -19,7 +20,6 @@ use crate::pod::{Controller, Phase, Pod};
 use crate::quota::{self, Quota};
 use crate::sentence::{Phrase, Sentence};
 use crate::snapshot::Snapshot;
-use evictions::Evictions;
 use report::Availability;
 use std::cmp::Reverse;
 use std::collections::{BTreeMap, BinaryHeap};

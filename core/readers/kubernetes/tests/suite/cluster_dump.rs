@@ -19,6 +19,7 @@ mod what_if;
 mod capacity;
 mod sharing;
 mod recorded;
+mod evictions;
 
 use serde_json::{Value, json};
 use switchyard_kubernetes::{EXAMPLE, File, Sentence, Snapshot};

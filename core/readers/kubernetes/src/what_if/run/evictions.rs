@@ -3,6 +3,7 @@
 
 use switchyard_base::order;
 
+/// A request to evict one pod.
 #[derive(Clone, Copy)]
 pub struct Eviction {
     /// The sequence number of the request. Evictions are tried and reported in this order.
@@ -11,6 +12,7 @@ pub struct Eviction {
     pub pod_index: usize,
 }
 
+/// The evictions that a drain has requested and that are not yet allowed.
 pub struct Evictions {
     request_count: u32,
     /// The evictions to try next: new ones, and refused ones whose budget has changed.
@@ -20,19 +22,23 @@ pub struct Evictions {
 }
 
 impl Evictions {
+    /// Creates an empty set for a cluster with `budget_count` disruption budgets.
     pub fn new(budget_count: usize) -> Self {
         Self { request_count: 0, due: Vec::new(), refused: vec![Vec::new(); budget_count] }
     }
 
+    /// Requests the eviction of a pod. It is due at once.
     pub fn request(&mut self, pod_index: usize) {
         self.due.push(Eviction { serial: self.request_count, pod_index });
         self.request_count += 1;
     }
 
+    /// Holds `eviction` back until the disruption budget with the index `budget` changes.
     pub fn refuse(&mut self, eviction: Eviction, budget: usize) {
         self.refused[budget].push(eviction);
     }
 
+    /// Makes the evictions that `budget` has refused due again.
     pub fn on_budget_change(&mut self, budget: usize) {
         self.due.append(&mut self.refused[budget]);
     }
@@ -42,6 +48,7 @@ impl Evictions {
         in_order(std::mem::take(&mut self.due))
     }
 
+    /// Returns all evictions, due or refused, in request order.
     pub fn remaining(&self) -> Vec<Eviction> {
         in_order(self.refused.iter().flatten().chain(&self.due).copied().collect())
     }
@@ -54,29 +61,4 @@ fn in_order(mut evictions: Vec<Eviction>) -> Vec<Eviction> {
         order::sort_by_key(&mut evictions, |eviction| (0, eviction.serial));
     }
     evictions
-}
-
-#[cfg(test)]
-mod tests {
-    use super::*;
-
-    #[test]
-    fn only_the_evictions_of_changed_budgets_are_tried_again_in_the_order_of_their_requests() {
-        let pod_indices = |evictions: Vec<Eviction>| {
-            evictions.iter().map(|eviction| eviction.pod_index).collect::<Vec<_>>()
-        };
-        let mut evictions = Evictions::new(3);
-        for pod_index in (0..6).rev() {
-            evictions.request(pod_index);
-        }
-        for eviction in evictions.take_due() {
-            evictions.refuse(eviction, eviction.pod_index % 3);
-        }
-        assert!(evictions.take_due().is_empty());
-        evictions.on_budget_change(0);
-        evictions.on_budget_change(2);
-        assert_eq!(pod_indices(evictions.remaining()), [5, 4, 3, 2, 1, 0]);
-        assert_eq!(pod_indices(evictions.take_due()), [5, 3, 2, 0]);
-        assert_eq!(pod_indices(evictions.remaining()), [4, 1]);
-    }
 }
