@@ -46,6 +46,7 @@ use typed::TypedSheet;
 use variant_search::VariantSearch;
 
 pub use bank::BankFormat;
+pub use pages::format_result;
 
 /// The style sheet of the pages.
 pub const STYLE_SHEET: &str = include_str!("homework/paper.css");

@@ -291,7 +291,7 @@ fn worked_solution(lang: Lang, set: &JobSet, schedule: &Schedule) -> Vec<Markup>
 }
 
 /// Formats `value` as `= 2.5` or `≈ 2.33`, rounded to `unit` millionths, but never to 0.
-fn format_result(value: f64, unit: u64) -> String {
+pub fn format_result(value: f64, unit: u64) -> String {
     let shown = rounded(value, unit);
     if shown == 0 && value > 0.0 {
         // A short context switch can make a mean much smaller than the table's times.
@@ -309,15 +309,4 @@ fn format_result(value: f64, unit: u64) -> String {
 /// float is slightly below the half.
 fn rounded(value: f64, unit: u64) -> u64 {
     (value * 1e6 / unit as f64 + 0.500_001) as u64 * unit
-}
-
-#[cfg(test)]
-mod tests {
-    use super::{HUNDREDTH, format_result};
-
-    #[test]
-    fn only_zero_is_shown_as_zero() {
-        let shown = [0.0, 0.002, 2e-7].map(|value| format_result(value, HUNDREDTH));
-        assert_eq!(shown, ["= 0", "= 0.002", "< 0.000001"]);
-    }
 }

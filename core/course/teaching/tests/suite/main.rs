@@ -12,6 +12,8 @@ mod periodic;
 mod timestamps;
 mod raft_logs;
 mod reference_model;
+mod optimum;
+mod rounding;
 
 #[cfg(target_arch = "wasm32")]
 #[macro_use]
