@@ -145,24 +145,11 @@ impl Arrow {
         let mut uncrossed = candidates.clone();
         uncrossed.retain(|middle| {
             let area = Area::centred_at(*middle, 2.0 * half_width, FONT.size);
-            !arrows.iter().any(|arrow| arrow.crosses(area))
+            !arrows.iter().any(|arrow| area.is_crossed_by(arrow.from, arrow.to))
         });
         // A halo keeps a label legible over a timeline, but an arrow has to pass behind a box.
         canvas.haloed_label(&uncrossed, FONT, self.colour, &label)
             || canvas.boxed_label(&candidates, FONT, self.colour, &label)
-    }
-
-    /// Returns whether the straight line between the arrow's ends passes through `area`.
-    fn crosses(&self, area: Area) -> bool {
-        let Self { from, to, .. } = *self;
-        let left = from.0.min(to.0).max(area.x);
-        let right = from.0.max(to.0).min(area.right());
-        if left >= right {
-            return false;
-        }
-        let [a, b] =
-            [left, right].map(|x| from.1 + (to.1 - from.1) * (x - from.0) / (to.0 - from.0));
-        a.min(b) < area.bottom() && a.max(b) > area.y
     }
 }
 
@@ -186,18 +173,4 @@ pub(super) fn describe_message(
         "At {sent}, {from} sends {description} to {to}; {delivery}.",
         "{sent}：{from} 向 {to} 发送{description}，{delivery}。"
     )
-}
-
-#[cfg(test)]
-mod tests {
-    use super::*;
-
-    #[test]
-    fn an_arrow_crosses_only_the_areas_on_its_line() {
-        let (from, to) = ((100.0, 0.0), (0.0, 50.0));
-        let arrow = Arrow { from, to, colour: Colour::Text, delivery: Delivery::Arrives };
-        let areas = [(50.0, 25.0), (20.0, 10.0), (130.0, 0.0)];
-        let crossed = areas.map(|middle| arrow.crosses(Area::centred_at(middle, 40.0, 11.0)));
-        assert_eq!(crossed, [true, false, false]);
-    }
 }

@@ -37,6 +37,18 @@ impl Area {
             && other.y < self.bottom()
     }
 
+    /// Returns whether the straight line between `from` and `to` passes through the area.
+    pub fn is_crossed_by(self, from: (f64, f64), to: (f64, f64)) -> bool {
+        let left = from.0.min(to.0).max(self.x);
+        let right = from.0.max(to.0).min(self.right());
+        if left >= right {
+            return false;
+        }
+        let [a, b] =
+            [left, right].map(|x| from.1 + (to.1 - from.1) * (x - from.0) / (to.0 - from.0));
+        a.min(b) < self.bottom() && a.max(b) > self.y
+    }
+
     /// Returns the area shrunk by `margin_x` on the left and right, and by `margin_y` at the top
     /// and bottom.
     pub fn inset(self, margin_x: f64, margin_y: f64) -> Self {

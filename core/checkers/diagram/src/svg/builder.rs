@@ -290,21 +290,3 @@ impl SvgBuilder {
         self.elements.push(element);
     }
 }
-
-#[cfg(test)]
-mod tests {
-    use super::*;
-
-    #[test]
-    fn hatching_stays_within_its_box() {
-        let mut svg = SvgBuilder::new(ColourScheme::Light);
-        svg.hatch([10.0, 20.0, 30.0, 8.0], 5.0, Style::line(Colour::MutedText, 1.0));
-        let data = svg.elements[0].attribute("d").unwrap_or_default();
-        let numbers: Vec<f64> =
-            data.split(['M', 'L', ' ']).filter_map(|part| part.parse().ok()).collect();
-        let (points, _) = numbers.as_chunks::<2>();
-        assert!(points.len() > 10, "{points:?}");
-        assert!(points.iter().all(|point| (10.0..=40.0).contains(&point[0])), "{points:?}");
-        assert!(points.iter().all(|point| (20.0..=28.0).contains(&point[1])), "{points:?}");
-    }
-}

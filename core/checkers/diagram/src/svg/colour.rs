@@ -77,8 +77,8 @@ macro_rules! colours {
         pub enum Colour { $($name),* }
 
         impl Colour {
-            #[cfg(test)]
-            const ALL: &'static [Self] = &[$(Self::$name),*];
+            /// All colours.
+            pub const ALL: &'static [Self] = &[$(Self::$name),*];
 
             /// Returns the colour's name in the figure's CSS classes.
             pub(super) fn key(self) -> &'static str {
@@ -176,36 +176,5 @@ impl Colour {
             Colour::Slate,
         ];
         CLASSES[usize::from(class % 8)]
-    }
-}
-
-#[cfg(test)]
-mod tests {
-    use super::*;
-
-    #[test]
-    #[cfg(not(target_arch = "wasm32"))]
-    fn colours_match_the_style_sheet() {
-        let sheet = std::fs::read_to_string("../../../static/styles/tokens.css").unwrap();
-        let (light, rest) = sheet.split_once("@media (prefers-color-scheme: dark)").unwrap();
-        let (_, dark) = rest.split_once(":root[data-theme=\"dark\"]").unwrap();
-        // `Wash`, the shading that shows how busy a node's card is, must be white in print, so it
-        // has no variable in the page's style sheet.
-        for colour in Colour::ALL.iter().filter(|colour| **colour != Colour::Tint) {
-            for (part, colour_scheme) in [(light, ColourScheme::Light), (dark, ColourScheme::Dark)]
-            {
-                let line = format!("--{}: {};", colour.token(), colour.hex(colour_scheme));
-                assert!(part.contains(&line), "{line}");
-            }
-        }
-    }
-
-    #[test]
-    fn print_scheme_is_greyscale() {
-        for colour in Colour::ALL {
-            let hex = colour.hex(ColourScheme::Print);
-            assert!(hex[1..3] == hex[3..5], "{colour:?} {hex}");
-            assert!(hex[3..5] == hex[5..7], "{colour:?} {hex}");
-        }
     }
 }

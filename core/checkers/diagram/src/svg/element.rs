@@ -78,24 +78,3 @@ pub fn escape_xml(text: &str) -> String {
     }
     out
 }
-
-#[cfg(test)]
-mod tests {
-    use super::*;
-
-    #[test]
-    fn escape_xml_replaces_markup_and_control_characters() {
-        assert_eq!(
-            escape_xml("<b a=\"1\">&'\u{1}\n"),
-            "&lt;b a=&quot;1&quot;&gt;&amp;&#39;\u{fffd} "
-        );
-    }
-
-    #[test]
-    fn numbers_are_short_and_never_exponents() {
-        assert_eq!(
-            [0.1 + 0.2, -0.001, 12.046, 1e7, -3.5].map(svg_number),
-            ["0.3", "0", "12.05", "10000000", "-3.5"]
-        );
-    }
-}

@@ -7,3 +7,4 @@ mod operations;
 mod messages;
 mod pictures;
 mod reading;
+mod svg;
