@@ -29,6 +29,11 @@ mod restart;
 mod scalars;
 mod variables;
 
+pub use dotenv::{EnvVariable, parse_env_file};
+pub use files::{join_path, parent_folder};
+pub use scalars::{parse_bool, parse_duration, parse_integer};
+pub use variables::Variables;
+
 use super::defaults;
 use super::quantity::parse_memory;
 use super::tree::{

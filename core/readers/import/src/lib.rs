@@ -9,7 +9,7 @@
 //! `switchyard` crate; on its own it promises no compatibility.
 
 mod defaults;
-mod compose;
+pub mod compose;
 mod csv;
 mod dot;
 mod unsupported;
@@ -424,9 +424,3 @@ fn format_by_content(text: &str) -> Option<Format> {
 fn is_number(word: &str) -> bool {
     word.parse::<f64>().is_ok()
 }
-
-#[cfg(all(test, target_arch = "wasm32"))]
-#[macro_use]
-extern crate switchyard_support;
-#[cfg(all(test, target_arch = "wasm32"))]
-wasm_bindgen_test::wasm_bindgen_test_configure!(run_in_dedicated_worker);

@@ -58,6 +58,7 @@ pub use {
     error::TableError,
     exercise::{heading_column, heading_unit},
     map::ColumnMap,
+    number::{NumberError, NumberFormat},
     sheet::{known_column_count, split_rows},
     units::{attach_units, split_unit, unit_symbol},
 };

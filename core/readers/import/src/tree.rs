@@ -11,7 +11,7 @@ use switchyard_text::{Message, message, phrase, suggestion_suffix};
 /// Notes on the parts of a file that are unused, approximated or assumed, each with its number of
 /// occurrences.
 #[derive(Debug, Default)]
-pub(super) struct ImportNotes(BTreeMap<Message, u32>);
+pub struct ImportNotes(BTreeMap<Message, u32>);
 
 impl ImportNotes {
     /// Records one occurrence of `note`.

@@ -188,13 +188,13 @@ pub(super) fn into_owned_node(node: Node<'_>) -> Node<'static> {
 }
 
 /// Returns the directory part of `path`, which is empty for a bare file name.
-pub(super) fn parent_folder(path: &str) -> &str {
+pub fn parent_folder(path: &str) -> &str {
     path.rsplit_once('/').map_or("", |(folder, _)| folder)
 }
 
 /// Joins `path` to `folder` and resolves `.` and `..`. Absolute paths and URLs are returned
 /// unchanged.
-pub(super) fn join_path(folder: &str, path: &str) -> String {
+pub fn join_path(folder: &str, path: &str) -> String {
     if path.starts_with(['/', '~']) || path.contains(':') {
         return path.to_owned();
     }
@@ -207,26 +207,4 @@ pub(super) fn join_path(folder: &str, path: &str) -> String {
         }
     }
     components.join("/")
-}
-
-#[cfg(test)]
-mod tests {
-    use super::*;
-
-    #[test]
-    fn join_resolves_relative_paths() {
-        for (folder, path, joined) in [
-            ("", "./a.yaml", "a.yaml"),
-            ("x/y", "../a.yaml", "x/a.yaml"),
-            ("x", "../../a.yaml", "../a.yaml"),
-            ("..", "../a.yaml", "../../a.yaml"),
-            ("x", ".", "x"),
-            ("x", "/etc/a.yaml", "/etc/a.yaml"),
-            ("x", "oci://a/b", "oci://a/b"),
-        ] {
-            assert_eq!(join_path(folder, path), joined, "{folder} {path}");
-        }
-        assert_eq!(parent_folder("a.yaml"), "");
-        assert_eq!(parent_folder("x/y/a.yaml"), "x/y");
-    }
 }

@@ -7,7 +7,7 @@ use switchyard_base::yaml::{Node, ReadError, Value};
 use switchyard_text::{message, phrase};
 
 /// Parses an integer from 0 to `max`.
-pub(super) fn parse_integer(node: &Node, max: u32) -> Result<u32, ReadError> {
+pub fn parse_integer(node: &Node, max: u32) -> Result<u32, ReadError> {
     let Value::Text(text) = &node.value else { return tree::read_u32(node, max) };
     let parsed = text.trim().parse().ok().filter(|number| *number <= max);
     parsed.ok_or_else(|| {
@@ -16,7 +16,7 @@ pub(super) fn parse_integer(node: &Node, max: u32) -> Result<u32, ReadError> {
 }
 
 /// Parses a boolean, including strings such as `yes` and `off`.
-pub(super) fn parse_bool(node: &Node) -> Result<bool, ReadError> {
+pub fn parse_bool(node: &Node) -> Result<bool, ReadError> {
     let Value::Text(text) = &node.value else { return tree::read_bool(node) };
     match text.trim().to_ascii_lowercase().as_str() {
         "true" | "yes" | "on" | "y" | "1" => Ok(true),
@@ -26,7 +26,7 @@ pub(super) fn parse_bool(node: &Node) -> Result<bool, ReadError> {
 }
 
 /// Parses a duration such as `1m30s`, `500ms` or `2h5m`.
-pub(super) fn parse_duration(node: &Node) -> Result<Duration, ReadError> {
+pub fn parse_duration(node: &Node) -> Result<Duration, ReadError> {
     let invalid = || {
         unexpected_value_error(
             node,
@@ -72,48 +72,4 @@ pub(super) fn parse_duration(node: &Node) -> Result<Duration, ReadError> {
     Duration::from_secs_f64(total_seconds)
         .filter(|time| time.0 <= LONGEST_MICROS)
         .ok_or_else(invalid)
-}
-
-#[cfg(test)]
-mod tests {
-    use super::*;
-    use switchyard_base::yaml::parse;
-
-    #[test]
-    fn duration_sums_its_components() {
-        let read = |text: &str| {
-            parse_duration(&parse(text).expect("the text is valid YAML")).map(|time| time.0).ok()
-        };
-        assert_eq!(read("1m30s"), Some(90_000_000));
-        assert_eq!(read("1h5m30s20ms"), Some(3_930_020_000));
-        assert_eq!(read("1.5s"), Some(1_500_000));
-        assert_eq!(read("40us"), Some(40));
-        assert_eq!(read("0"), Some(0));
-        assert_eq!(read("\"0\""), Some(0));
-        for invalid in ["10", "\"10\"", "1 minute", "-1s", "\"\"", "[]", "1mm", "99999999999h"] {
-            assert_eq!(read(invalid), None, "{invalid}");
-        }
-    }
-
-    #[test]
-    fn integers_and_booleans_may_be_strings() {
-        let node = |text: &'static str| parse(text).expect("the text is valid YAML");
-        assert_eq!(
-            ["5", "\"5\"", "' 5 '", "5.0"].map(|text| parse_integer(&node(text), 9).ok()),
-            [Some(5); 4]
-        );
-        assert_eq!(
-            ["10", "\"10\"", "\"-1\"", "five", "[]"].map(|text| parse_integer(&node(text), 9).ok()),
-            [None; 5]
-        );
-        assert_eq!(
-            ["true", "\"true\"", "yes", "\"1\""].map(|text| parse_bool(&node(text)).ok()),
-            [Some(true); 4]
-        );
-        assert_eq!(
-            ["false", "\"False\"", "no"].map(|text| parse_bool(&node(text)).ok()),
-            [Some(false); 3]
-        );
-        assert_eq!(["maybe", "[]", "2"].map(|text| parse_bool(&node(text)).ok()), [None; 3]);
-    }
 }

@@ -23,7 +23,7 @@ const NAMES_MAX: usize = 40;
 
 /// The values of variables, and a record of the lookups that failed.
 #[derive(Clone, Debug, Default)]
-pub(super) struct Variables {
+pub struct Variables {
     values: BTreeMap<String, String>,
     /// The unset variables that a name or a setting refers to.
     unset: BTreeSet<String>,
@@ -65,7 +65,7 @@ impl Variables {
             ));
         }
         for dotenv::EnvVariable { name, value, literal } in lines {
-            let value = if literal { value } else { updated.expand(&value, DEPTH_MAX) };
+            let value = if literal { value } else { updated.interpolate(&value) };
             if !self.values.contains_key(name) {
                 updated.values.insert(name.to_owned(), value);
             }
@@ -73,15 +73,21 @@ impl Variables {
         self.values = updated.values;
     }
 
+    /// Returns `text` with its variables replaced by their values. Once all substitutions together
+    /// exceed [`TEXT_LIMIT`] bytes, further values are empty.
+    pub fn interpolate(&mut self, text: &str) -> String {
+        self.expand(text, DEPTH_MAX)
+    }
+
     /// Takes over the failed lookups and the byte count of `other`, which began as a clone of
     /// `self`.
-    pub fn merge_failed_lookups(&mut self, other: Self) {
+    pub(super) fn merge_failed_lookups(&mut self, other: Self) {
         self.expanded_bytes = other.expanded_bytes;
         self.unset.extend(other.unset);
     }
 
     /// Adds a note about the variables that were referenced but unset.
-    pub fn note_unset(&self, notes: &mut ImportNotes) {
+    pub(super) fn note_unset(&self, notes: &mut ImportNotes) {
         let names: Vec<_> =
             self.unset.iter().take(NAMES_MAX).map(|name| truncate_for_message(name)).collect();
         let ellipsis = if self.unset.len() > NAMES_MAX { ", ..." } else { "" };
@@ -96,10 +102,10 @@ impl Variables {
 
     /// Interpolates variables in all values of `node`, but not in keys. A string that expands to
     /// nothing becomes null, and such list items are removed. `part` is what `node` is to the file.
-    pub fn substitute(&mut self, node: &mut Node, part: Part) -> Result<(), ReadError> {
+    pub(super) fn substitute(&mut self, node: &mut Node, part: Part) -> Result<(), ReadError> {
         match &mut node.value {
             Value::Text(text) if text.contains('$') => {
-                let value = self.expand(text, DEPTH_MAX);
+                let value = self.interpolate(text);
                 if self.expanded_bytes > TEXT_LIMIT {
                     let limit_mb = TEXT_LIMIT / 1_000_000;
                     return Err(ReadError::at(
@@ -247,72 +253,4 @@ fn closing_brace(text: &str) -> Option<usize> {
         }
     }
     None
-}
-
-#[cfg(test)]
-mod tests {
-    use super::*;
-
-    fn variables() -> Variables {
-        let mut variables = Variables::default();
-        variables.set_if_absent("A", "a".to_owned());
-        variables.set_if_absent("EMPTY", String::new());
-        variables
-    }
-
-    #[test]
-    fn interpolation_follows_the_specification() {
-        for (text, expected) in [
-            ("$A ${A} $A-$A$A", "a a a-aa"),
-            ("nginx:${TAG:-1.25}", "nginx:1.25"),
-            ("${A:-x}${A-x}", "aa"),
-            ("${EMPTY:-x}${EMPTY-x}", "x"),
-            ("${NONE-x}${NONE}$NONE", "x"),
-            ("${NONE:-${EMPTY:-deep}}!", "deep!"),
-            ("${NONE:-${A}${A}}", "aa"),
-            ("${A:+x}${EMPTY:+x}${EMPTY+y}${NONE+x}", "xy"),
-            ("${A:?must be set}${A?must}", "aa"),
-            ("${NONE:?must be set}${EMPTY:?must}${EMPTY?may}", ""),
-            ("$$A and $$5 and $${A}", "$A and $5 and ${A}"),
-            ("${OPEN", "${OPEN"),
-            ("x${OPEN", "x${OPEN"),
-            ("${A/b/c} ${} $5 100 $ $(date)", "${A/b/c} ${} $5 100 $ $(date)"),
-            ("${NONE:-}", ""),
-            ("${NONE:-{\"a\": 1}}", "{\"a\": 1}"),
-        ] {
-            assert_eq!(variables().expand(text, DEPTH_MAX), expected, "{text}");
-        }
-    }
-
-    #[test]
-    fn unset_variables_are_reported_by_name() {
-        let mut variables = variables();
-        variables.expand("$X ${Y} ${Z:-z} ${W:+w} ${V:?say V} ${EMPTY} ${EMPTY:?}", DEPTH_MAX);
-        variables.record_failures(Part::Name).unwrap();
-        let mut notes = ImportNotes::default();
-        variables.note_unset(&mut notes);
-        assert_eq!(
-            notes.into_notes().iter().map(|note| note.english()).collect::<Vec<_>>(),
-            ["variables that are not set, and so empty: EMPTY, V, X, Y",]
-        );
-    }
-
-    #[test]
-    fn many_braces_expand_quickly() {
-        let open = "${".repeat(200_000);
-        assert_eq!(variables().expand(&open, DEPTH_MAX), open);
-        let deep = format!("{}x{}", "${NONE:-".repeat(50_000), "}".repeat(50_000));
-        assert!(variables().expand(&deep, DEPTH_MAX).starts_with("${NONE:-"));
-    }
-
-    #[test]
-    fn nested_expansion_is_limited_in_size() {
-        let mut text = "A0=0123456789\n".to_owned();
-        for level in 1..40 {
-            text += &format!("A{level}=$A{0}$A{0}$A{0}$A{0}\n", level - 1);
-        }
-        let mut variables = Variables::default();
-        variables.load_dotenv(".env", &text, &mut ImportNotes::default());
-        assert!(variables.values.values().map(String::len).sum::<usize>() <= 2 * TEXT_LIMIT);
-    }
 }

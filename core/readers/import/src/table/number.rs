@@ -22,13 +22,13 @@ pub(super) enum SeparatorRole {
 
 /// The number and date conventions of a table.
 #[derive(Clone, Copy, Debug)]
-pub(super) struct NumberFormat {
-    pub comma: SeparatorRole,
-    pub point: SeparatorRole,
-    pub date_order: DateOrder,
+pub struct NumberFormat {
+    pub(super) comma: SeparatorRole,
+    pub(super) point: SeparatorRole,
+    pub(super) date_order: DateOrder,
     /// The seconds that one second of a parsed time stands for. Times are scaled before they are
     /// rounded to microseconds, so that an exercise in nanoseconds keeps its numbers.
-    pub result_unit: f64,
+    pub(super) result_unit: f64,
 }
 
 impl NumberFormat {
@@ -254,7 +254,8 @@ fn is_grouped_by(text: &str, separator: &str) -> bool {
 
 /// The reason why a cell cannot be parsed as a number.
 #[derive(Clone, Copy, Debug, PartialEq)]
-pub(super) enum NumberError {
+pub enum NumberError {
+    /// The cell is in no known form of a number.
     NotANumber,
     /// A number such as `1,234`, when the meaning of the comma is unknown.
     Ambiguous,
@@ -279,58 +280,5 @@ pub(super) fn time_unit(word: &str) -> Option<f64> {
         }
         "天" => Some(SECONDS_PER_DAY),
         word => clock::seconds_per_unit(word),
-    }
-}
-
-#[cfg(test)]
-mod tests {
-    use super::{NumberError, NumberFormat, SECONDS_PER_HOUR};
-
-    fn infer_format(cells: &[&str]) -> NumberFormat {
-        let mut format = NumberFormat::UNDETECTED;
-        for cell in cells {
-            format.infer_from_cell(cell);
-        }
-        format.finalise()
-    }
-
-    #[test]
-    fn clocks_and_dates_are_times() {
-        let seconds = |cell: &str| {
-            NumberFormat::ENGLISH
-                .parse_time(cell, 1.0, SECONDS_PER_HOUR)
-                .map(|time| time.as_secs_f64())
-        };
-        assert_eq!(seconds("01:02:03"), Ok(3_723.0));
-        assert_eq!(seconds("2-00:00:01.5"), Ok(172_801.5));
-        assert_eq!(seconds("0:30"), Ok(1_800.0));
-        for text in ["2024-03-01 00:00:00", "2024-03-01T00:00", "2024-03-01"] {
-            assert_eq!(seconds(text), Ok(1_709_251_200.0), "{text}");
-        }
-        assert_eq!(seconds("1970-01-01T00:00:01Z"), Ok(1.0));
-    }
-
-    #[test]
-    fn ambiguous_separator_is_inferred_from_other_cells() {
-        let ambiguous = Err(NumberError::Ambiguous);
-        let cases: [(&[&str], &str, Result<f64, NumberError>); 14] = [
-            (&[], "1.234", Ok(1.234)),
-            (&[], "1,234", ambiguous),
-            (&["2,5"], "1,234", Ok(1.234)),
-            (&["2,5"], "1.234", Ok(1_234.0)),
-            (&["2.5"], "1,234", Ok(1_234.0)),
-            (&[], "2,5", Ok(2.5)),
-            (&[], "0,125", Ok(0.125)),
-            (&[], "1,234.5", Ok(1_234.5)),
-            (&[], "1.234,5", Ok(1_234.5)),
-            (&[], "1,234,567", Ok(1_234_567.0)),
-            (&[], "1.234.567", Ok(1_234_567.0)),
-            (&[], "1 234", Ok(1_234.0)),
-            (&[], "1'234.5", Ok(1_234.5)),
-            (&[], "1,2,3", Err(NumberError::NotANumber)),
-        ];
-        for (cells, text, expected) in cases {
-            assert_eq!(infer_format(cells).parse_number(text), expected, "{text} beside {cells:?}");
-        }
     }
 }

@@ -2,8 +2,12 @@
 
 mod applications;
 mod deploy;
+mod dotenv;
 mod files;
+mod interpolation;
 mod jobs;
+mod paths;
+mod scalars;
 mod services;
 mod variables;
 

@@ -14,6 +14,8 @@ mod kubernetes_rules; // Budgets, repeated objects and generated machines.
 mod logs;
 mod machines; // The size of the machine of a job log.
 mod manifests;
+mod numbers;
+mod quantities;
 mod spellings; // Encodings, line endings and other ways to write the same file.
 mod tables;
 mod tables_of_logs;
