@@ -14,11 +14,13 @@ mod timeshare;
 mod weights;
 mod zero_laxity;
 
+pub use chart::{Bar, Chart};
+
 use super::Problem;
 use super::answer::Answer;
 use super::json_input::{JsonInput, quote_truncated};
 use super::{natural_order, scenarios};
-use chart::{Chart, ChartKind};
+use chart::ChartKind;
 use machine::Machine;
 use metrics::{AnswerFormat, schedule_answer};
 use size_limits::check_size_limits;
@@ -489,6 +491,3 @@ fn compare_ids(a: &serde_json::Value, b: &serde_json::Value) -> Ordering {
 fn time_answer(time: Time) -> Answer {
     Answer::Number(time.as_secs_f64())
 }
-
-#[cfg(test)]
-mod tests;

@@ -13,26 +13,29 @@ use switchyard_trace::trace::{DecisionCandidate, Event, EventKind, Sink};
 
 /// An interval during which a task runs.
 #[derive(Clone, Copy)]
-pub(super) struct Bar {
+pub struct Bar {
+    /// The task that runs.
     pub task: TaskId,
+    /// The time at which the task starts or resumes.
     pub start: Time,
+    /// The time at which the task stops.
     pub end: Time,
     /// The queue level. 0 is the highest, and is also used if there are no levels.
     pub level: i64,
 }
 
 /// A Gantt chart under construction.
-pub(super) struct Chart {
+pub struct Chart {
     /// Each task's remaining work when it last started, or zero while it is not running.
     remaining: Vec<Duration>,
     bars: Vec<Bar>,
     /// The task of each start, in order.
-    pub start_order: Vec<TaskId>,
+    pub(super) start_order: Vec<TaskId>,
     /// Each task's total time in I/O, and the end of its last I/O.
-    pub io_total_and_end: Vec<(Duration, Time)>,
+    pub(super) io_total_and_end: Vec<(Duration, Time)>,
     /// The time at which each task first entered a ready queue or began an I/O.
-    pub admitted: Vec<Time>,
-    pub kind: ChartKind,
+    pub(super) admitted: Vec<Time>,
+    pub(super) kind: ChartKind,
     /// The level that each task runs on.
     level: Vec<i64>,
     /// The running tasks and their start times. Empty for `ChartKind::Plain`.
@@ -51,6 +54,7 @@ pub(super) enum ChartKind {
 }
 
 impl Chart {
+    /// Creates an empty chart for a run whose task IDs are below `tasks`.
     pub fn new(tasks: usize) -> Self {
         Self {
             remaining: vec![Duration::ZERO; tasks],
@@ -108,7 +112,7 @@ impl Chart {
     }
 
     /// Takes task 0 out of the finished chart, renumbers the others, and moves them `lead` earlier.
-    pub fn remove_first_task(&mut self, lead: Duration) {
+    pub(super) fn remove_first_task(&mut self, lead: Duration) {
         self.bars.retain(|bar| bar.task.index() > 0);
         self.start_order.retain(|task| task.index() > 0);
         self.io_total_and_end.remove(0);

@@ -6,15 +6,14 @@
 #[allow(dead_code)]
 mod worker_harness;
 
-use super::chart::Chart;
-use crate::scenarios;
 use switchyard_base::clock::{Duration, Time};
 use switchyard_base::ids::TaskId;
 use switchyard_base::rng::Rng;
 use switchyard_policies::queue::{
     EnqueueReason, Item, QueueDiscipline, QueuePolicy, RemainingWork,
 };
-use switchyard_scenario::{Binding, Io, Scenario, Source, TaskSpec};
+use switchyard_scenario::{Binding, Io, NodeSpec, Policies, Scenario, Source, TaskSpec, VERSION};
+use switchyard_solve::Chart;
 use switchyard_world::world::World;
 
 /// A random job. Times are in microseconds.
@@ -55,17 +54,24 @@ fn random_jobs(rng: &mut Rng, with_io: bool) -> Vec<Job> {
 /// Returns the `(task, start, end)` intervals that the full simulator produces.
 fn simulator_intervals(policy: &str, binding: Binding, jobs: &[Job]) -> Vec<(TaskId, u64, u64)> {
     let task = |job: &Job| TaskSpec {
+        arrival: Time(job.arrival),
+        work: Duration(job.work),
+        priority: Some(job.priority),
         weight: Some(job.weight),
         deadline: Some(job.deadline().since(Time(job.arrival))),
         period: Some(job.period()),
         io: (job.io.0 > 0).then_some(Io { every: Duration(job.io.0), length: Duration(job.io.1) }),
-        ..scenarios::task(Time(job.arrival), Duration(job.work), Some(job.priority))
+        ..TaskSpec::default()
     };
-    let tasks =
-        Source { tasks: jobs.iter().map(task).collect(), ..scenarios::empty_source("jobs") };
-    let mut scenario: Scenario =
-        scenarios::with_servers(1, worker_harness::parse_policy(policy), vec![tasks]);
-    scenario.policies.binding = binding;
+    let tasks = jobs.iter().map(task).collect();
+    let queue = worker_harness::parse_policy(policy);
+    let scenario = Scenario {
+        version: VERSION,
+        nodes: vec![NodeSpec { count: 1, ..NodeSpec::default() }],
+        workload: vec![Source { class: "jobs".to_owned(), tasks, ..Source::default() }],
+        policies: Policies { binding, queue, ..Policies::default() },
+        ..Scenario::default()
+    };
     let mut chart = Chart::new(jobs.len());
     World::new(&scenario).expect("the scenario is valid").run(Time::NEVER, &mut chart);
     chart.merged_bars().iter().map(|bar| (bar.task, bar.start.0, bar.end.0)).collect()
