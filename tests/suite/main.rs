@@ -6,6 +6,7 @@ mod colours;
 // Every field of a scenario has an effect on a run.
 mod effect;
 mod figures;
+mod flow_laws;
 // Fuzzing of untrusted input.
 mod hostile;
 mod languages;

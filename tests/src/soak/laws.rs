@@ -24,7 +24,7 @@ pub const NAME: &str = "laws";
 
 /// The result of checking a law: whether it applied to the scenario, or a description of the
 /// violation.
-pub(super) type Verdict = Result<bool, String>;
+pub type Verdict = Result<bool, String>;
 
 /// A law with its name.
 pub(super) type Law<T> = (&'static str, fn(&T) -> Verdict);

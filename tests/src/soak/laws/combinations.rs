@@ -10,9 +10,12 @@ mod flows;
 mod observation;
 mod spans;
 
+pub use catalog::Combination;
+pub use flows::{flows_add_up, waterfalls_add_up};
+pub use observation::Run;
+
 use crate::soak::{Report, run_seeds_in_parallel};
-use catalog::{CATALOG, Combination};
-use observation::Run;
+use catalog::CATALOG;
 use std::collections::BTreeMap;
 use std::ops::Range;
 use std::panic;

@@ -36,10 +36,11 @@ pub struct Feature {
     name: &'static str,
 }
 
+/// The features and the pair of equivalent variants that a seed adds to the small system.
 pub struct Combination {
-    pub seed: u64,
-    pub features: Vec<Feature>,
-    pub equivalence: &'static str,
+    pub(super) seed: u64,
+    pub(super) features: Vec<Feature>,
+    pub(super) equivalence: &'static str,
     /// The scenario under each variant of the equivalence.
     pub scenarios: [Scenario; 2],
 }
@@ -63,6 +64,7 @@ impl Feature {
 }
 
 impl Combination {
+    /// Returns the combination of `seed`.
     pub fn draw(seed: u64) -> Self {
         let rng = &mut Rng::stream(seed, "combinations");
         let equivalence = random_key(rng, &CATALOG.equivalences);
@@ -90,7 +92,7 @@ impl Combination {
         self.features.iter().map(|feature| feature.name).chain([self.equivalence])
     }
 
-    pub fn is_subject_to(&self, law: &str) -> bool {
+    pub(super) fn is_subject_to(&self, law: &str) -> bool {
         !CATALOG.is_exception(self.equivalence, law)
             && !self.features.iter().any(|feature| feature.is_exception_to(law))
     }

@@ -15,14 +15,15 @@ const MIDWAY: Time = Time(900_000);
 /// The step limit. Exceeding it indicates an endless loop.
 const STEPS_MAX: u64 = 200_000;
 
+/// A finished run, with the observations that the laws check.
 pub struct Run {
-    pub scenario: Scenario,
+    pub(super) scenario: Scenario,
     /// The world at `MIDWAY`.
-    pub midway: World,
-    pub world: World,
+    pub(super) midway: World,
+    pub(super) world: World,
     /// The metrics of each class at the end.
-    pub layers: Vec<LayerView>,
-    pub history: History,
+    pub(super) layers: Vec<LayerView>,
+    pub(super) history: History,
     /// The history that the world itself has recorded.
     pub system: SystemHistory,
 }
@@ -68,6 +69,7 @@ pub struct Task {
 }
 
 impl Run {
+    /// Runs `scenario` to its end.
     pub fn new(scenario: &Scenario) -> Self {
         let mut world = World::new(scenario).expect("the scenario was checked");
         world.record_system();
