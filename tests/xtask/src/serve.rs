@@ -8,6 +8,7 @@ use std::{
     fs,
     path::{Path, PathBuf},
     thread,
+    time::SystemTime,
 };
 
 use anyhow::Result;
@@ -26,7 +27,7 @@ const SCRIPT: &str = include_str!("serve/coming.js");
 const STAGING_FOLDER: &str = "target/site";
 
 /// Serves the site locally until the process is ended. With `watch`, each change of the sources
-/// rebuilds the wasm programs or the edited lesson, and the books are not built.
+/// rebuilds the wasm programs and the edited lessons, and the books are not built.
 ///
 /// # Errors
 /// Returns an error if the port is taken or the playground cannot be built.
@@ -48,6 +49,7 @@ pub fn serve(root: &Path, port: u16, open: bool, watch: bool) -> Result<()> {
     }
     fs::create_dir_all(&dist)?;
     status.write(0, true)?;
+    let start = SystemTime::now();
     let hashes = SourceHashes::scan(root)?;
     write_playground(root, Site::write_page)?;
     status.write(1, true)?;
@@ -58,7 +60,7 @@ pub fn serve(root: &Path, port: u16, open: bool, watch: bool) -> Result<()> {
         println!(
             "It is made anew after each edit, and so is a lesson that you edit. Without --debug, the whole site is made."
         );
-        watch::rebuild_after_edits(root, &address, &status, hashes);
+        watch::rebuild_after_edits(root, &address, &status, start, hashes);
     }
 
     println!(

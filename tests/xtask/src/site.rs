@@ -2,6 +2,7 @@
 //! files that depend on both.
 
 use std::{
+    collections::BTreeSet,
     fs,
     path::{Path, PathBuf},
     process::Command,
@@ -182,14 +183,14 @@ pub fn build(root: &Path, profile: Profile) -> Result<()> {
     hashes.save(&sources::built_source_hash_path(root))
 }
 
-/// Writes only the lesson `key` into the site in `folder`, in place of its lessons.
+/// Writes only the lessons `keys` into the site in `folder`, in place of its lessons.
 ///
 /// # Errors
-/// Returns an error if the lesson lacks a language or has a mistake.
-pub fn write_lesson(root: &Path, folder: &Path, key: &str) -> Result<()> {
+/// Returns an error if a lesson lacks a language or has a mistake.
+pub fn write_lessons(root: &Path, folder: &Path, keys: &BTreeSet<String>) -> Result<()> {
     let site = Site { root: root.to_owned(), folder: folder.to_owned(), profile: Profile::Dev };
     let mut generator = site.generator()?;
-    step(&format!("writing the lesson {key}"), || run(generator.args(["--lesson", key])))
+    step("writing the edited lessons", || run(generator.arg("--lessons").args(keys)))
 }
 
 /// Returns whether a development build of the sources with `hashes` would write at most some books.
@@ -350,6 +351,7 @@ mod tests {
             ("manual/en/b.md", "manual"),
             ("learn/en/a.md", "learn"),
             ("learn/exercises/a.yaml", "all"),
+            ("learn/beat/a.yaml", "all"),
         ] {
             edit(name, "1");
             assert_eq!(build(Profile::Dev), expected, "{name}");

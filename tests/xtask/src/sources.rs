@@ -28,7 +28,8 @@ const IGNORED_FOLDERS: [&str; 4] = ["benches", "peers", "target", "tests"];
 /// The folders of `static` that hold the sources of a book.
 pub const BOOK_FOLDERS: [&str; 5] = ["learn", "reference", "manual", "guide", "development"];
 /// The parts of the lessons that are compiled into the programs, or that any book can show.
-const SHARED_LESSON_FOLDERS: [&str; 3] = ["learn/exercises/", "learn/histories/", "learn/puzzles/"];
+const SHARED_LESSON_FOLDERS: [&str; 4] =
+    ["learn/beat/", "learn/exercises/", "learn/histories/", "learn/puzzles/"];
 /// The key of the hash of the sources that belong to no single book.
 const SHARED: &str = "shared";
 
@@ -73,15 +74,11 @@ impl SourceHashes {
 
     /// Returns the books whose sources differ from `earlier`, or `None` if other sources differ.
     pub fn edited_books(&self, earlier: &Self) -> Option<Vec<&'static str>> {
-        if self.differs_in(SHARED, earlier) {
+        let differs = |key: &str| self.0.get(key) != earlier.0.get(key);
+        if differs(SHARED) {
             return None;
         }
-        Some(BOOK_FOLDERS.into_iter().filter(|book| self.differs_in(book, earlier)).collect())
-    }
-
-    /// Returns whether the sources of `part`, such as a book, differ from `earlier`.
-    pub fn differs_in(&self, part: &str, earlier: &Self) -> bool {
-        self.0.get(part) != earlier.0.get(part)
+        Some(BOOK_FOLDERS.into_iter().filter(|book| differs(book)).collect())
     }
 
     /// Returns hashes by which `books` count as edited, whatever their sources are.

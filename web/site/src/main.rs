@@ -17,9 +17,9 @@ struct Cli {
     /// Rewrite only what depends on these books, in a finished site
     #[arg(long, value_name = "BOOK", num_args = 1.., value_parser = BOOK_FOLDERS)]
     edited: Vec<String>,
-    /// Write only this lesson, in place of the site's lessons
-    #[arg(long, value_name = "NAME", conflicts_with = "edited")]
-    lesson: Option<String>,
+    /// Write only these lessons, in place of the site's lessons
+    #[arg(long, value_name = "NAME", num_args = 1.., conflicts_with = "edited")]
+    lessons: Vec<String>,
 }
 
 fn build_site(out: &Path) -> Result<()> {
@@ -50,11 +50,13 @@ fn main() -> ExitCode {
     // Register the interpreter for scenarios whose policies are scripts.
     switchyard_script::install();
 
-    let Cli { out, edited, lesson } = Cli::parse();
-    let result = match lesson {
-        Some(key) => book::preview(&out, &[key]),
-        None if edited.is_empty() => build_site(&out),
-        None => update_site(&out, &edited),
+    let Cli { out, edited, lessons } = Cli::parse();
+    let result = if !lessons.is_empty() {
+        book::preview(&out, &lessons)
+    } else if !edited.is_empty() {
+        update_site(&out, &edited)
+    } else {
+        build_site(&out)
     };
     if let Err(error) = result {
         eprintln!("error: {error:#}");

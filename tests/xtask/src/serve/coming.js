@@ -37,4 +37,6 @@ const look = async () => {
 
 let first;
 // The server may be stopped, and come back.
-setInterval(() => look().catch(() => {}), 1_000);
+const poll = () => look().catch(() => {});
+poll();
+setInterval(poll, 1_000);

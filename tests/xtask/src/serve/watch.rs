@@ -1,9 +1,15 @@
 //! `cargo xtask serve --debug`: rebuilds what an edit has changed, beginning with what the editor
 //! is looking at.
 
-use std::{fs, path::Path, thread, time::Duration};
+use std::{
+    collections::BTreeSet,
+    fs,
+    path::Path,
+    thread,
+    time::{Duration, SystemTime},
+};
 
-use anyhow::{Context, Result};
+use anyhow::Result;
 
 use super::{BuildStatus, STAGING_FOLDER, add_script, write_playground};
 use crate::{
@@ -18,12 +24,13 @@ const LESSONS: &str = "learn";
 /// The folders of the lessons' languages.
 const LANGUAGES: [&str; 2] = ["en", "zh"];
 
-/// Completes the playground that was built from sources with the hashes `built_from`, and then
-/// follows the edits. Open pages reload themselves when the version in `status` changes.
+/// Completes the playground that was built at `start` from sources with the hashes `built_from`,
+/// and then follows the edits. Open pages reload themselves when the version in `status` changes.
 pub(super) fn rebuild_after_edits(
     root: &Path,
     address: &str,
     status: &BuildStatus,
+    start: SystemTime,
     mut built_from: SourceHashes,
 ) -> ! {
     let mut version = 1;
@@ -38,37 +45,49 @@ pub(super) fn rebuild_after_edits(
         thread::sleep(POLL_INTERVAL);
         // A file may be deleted during a scan. The next scan then picks up the change.
         let Ok(hashes) = SourceHashes::scan(root) else { continue };
+        let edited_books = hashes.edited_books(&built_from);
+        built_from = hashes;
 
         // The page alone takes a fraction of the time of all programs.
-        if hashes.edited_books(&built_from).is_none()
-            && announce(write_playground(root, Site::write_page), true)
-        {
+        if edited_books.is_none() && announce(write_playground(root, Site::write_page), true) {
             announce(write_playground(root, Site::write_programs), false);
         }
-        if hashes.differs_in(LESSONS, &built_from) {
-            announce(write_edited_lesson(root, address), false);
+
+        // A lesson also depends on its scenarios, on the style sheets and on the simulator.
+        if edited_books.is_none_or(|books| books.contains(&LESSONS)) {
+            match lessons_saved_since(&root.join("static").join(LESSONS), start) {
+                Ok(keys) if keys.is_empty() => {}
+                keys => {
+                    announce(keys.and_then(|keys| serve_lessons(root, address, &keys)), false);
+                }
+            }
         }
-        built_from = hashes;
     }
 }
 
-/// Serves the lesson that was edited last, in both languages.
-fn write_edited_lesson(root: &Path, address: &str) -> Result<()> {
-    let (language, key) = newest_lesson(&root.join("static").join(LESSONS))?;
+/// Serves the lessons `keys` in both languages, and prints their addresses.
+fn serve_lessons(root: &Path, address: &str, keys: &BTreeSet<String>) -> Result<()> {
     let folder = root.join(STAGING_FOLDER);
-    site::write_lesson(root, &folder, &key)?;
-    for language in LANGUAGES {
-        add_script(&folder, &format!("{LESSONS}/{language}/{key}.html"))?;
+    site::write_lessons(root, &folder, keys)?;
+
+    let mut pages = Vec::new();
+    for key in keys {
+        pages.extend(LANGUAGES.map(|language| format!("{LESSONS}/{language}/{key}.html")));
+    }
+    for page in &pages {
+        add_script(&folder, page)?;
     }
 
     copy_changed_files(&folder, &dist_dir(root))?;
-    println!("\nThe lesson is at {address}{LESSONS}/{language}/{key}.html");
+    for page in &pages {
+        println!("A lesson is at {address}{page}");
+    }
     Ok(())
 }
 
-/// Returns the language and the name of the lesson in `folder` whose file was modified last.
-fn newest_lesson(folder: &Path) -> Result<(&'static str, String)> {
-    let mut lessons = Vec::new();
+/// Returns the names of the lessons in `folder` that were modified after `start` in any language.
+fn lessons_saved_since(folder: &Path, start: SystemTime) -> Result<BTreeSet<String>> {
+    let mut keys = BTreeSet::new();
     for language in LANGUAGES {
         for entry in fs::read_dir(folder.join(language))? {
             let entry = entry?;
@@ -77,34 +96,35 @@ fn newest_lesson(folder: &Path) -> Result<(&'static str, String)> {
             if let Some(key) = name.strip_suffix(".md")
                 && key != "SUMMARY"
                 && !key.starts_with('.')
+                && entry.metadata()?.modified()? > start
             {
-                lessons.push((entry.metadata()?.modified()?, language, key.to_owned()));
+                keys.insert(key.to_owned());
             }
         }
     }
-
-    let (_, language, key) = lessons.into_iter().max().context("there are no lessons")?;
-    Ok((language, key))
+    Ok(keys)
 }
 
 #[cfg(test)]
 mod tests {
-    use std::{fs::File, time::SystemTime};
+    use std::fs::File;
+
+    use anyhow::Context;
 
     use super::*;
 
     #[test]
-    fn the_newest_lesson_is_neither_the_contents_nor_a_file_of_an_editor() -> Result<()> {
+    fn every_saved_lesson_is_found_but_not_the_contents_or_the_files_of_an_editor() -> Result<()> {
         let folder = std::env::temp_dir().join(format!("switchyard-watch-{}", std::process::id()));
-        let oldest_first = ["en/z.md", "zh/a.md", "en/SUMMARY.md", "en/.#z.md", "en/z.md~"];
-        for (seconds, name) in (1..).zip(oldest_first) {
+        let at = |seconds| SystemTime::UNIX_EPOCH + Duration::from_secs(seconds);
+        let names = ["en/old.md", "en/a.md", "zh/b.md", "en/SUMMARY.md", "en/.#c.md", "en/c.md~"];
+        for (seconds, name) in (1..).zip(names) {
             let file = folder.join(name);
             fs::create_dir_all(file.parent().context("a file is in a folder")?)?;
-            File::create(file)?
-                .set_modified(SystemTime::UNIX_EPOCH + Duration::from_secs(seconds))?;
+            File::create(file)?.set_modified(at(seconds))?;
         }
 
-        assert_eq!(newest_lesson(&folder)?, ("zh", "a".to_owned()));
+        assert_eq!(Vec::from_iter(lessons_saved_since(&folder, at(1))?), ["a", "b"]);
         Ok(fs::remove_dir_all(folder)?)
     }
 }
