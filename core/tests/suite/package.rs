@@ -42,7 +42,10 @@ fn each_package_includes_its_licences_and_every_file_that_is_compiled_in() {
         folders.extend(entries(&folder));
         folders.push(folder);
     }
-    folders.retain(|folder| folder.join("Cargo.toml").exists() && !folder.ends_with("peers"));
+    folders.retain(|folder| {
+        let manifest = fs::read_to_string(folder.join("Cargo.toml"));
+        manifest.is_ok_and(|manifest| !manifest.contains("publish = false"))
+    });
     assert!(folders.contains(&core.join("simulator/session")));
 
     let mut seen = 0;
