@@ -225,6 +225,14 @@ async fn breakpoint_pauses_at_exactly_the_matching_event() -> Result<()> {
         page.fill("stop-sentence", "task T7 finished").await?;
         page.click("stop-add").await?;
         page.expect_text("stop-0", &["task T7 finished"]).await?;
+
+        // Each row's button removes that row.
+        page.fill("stop-sentence", "two leaders").await?;
+        page.click("stop-add").await?;
+        page.expect_text("stop-1", &["two leaders"]).await?;
+        page.click("stop-remove-1").await?;
+        page.expect_text("stop-0", &["task T7 finished"]).await?;
+
         page.press(&[Key::Escape]).await?;
         page.set_speed("+", "20×").await?;
         page.set_playing(true).await?;

@@ -86,7 +86,7 @@ pub fn BreakpointsDialog(scene: &Scene) -> Html {
                         let label = scene.translate_with(Text::BreakpointRemove, &[text]);
                         html! {
                             <li key={text.clone()} data-testid={format!("stop-{index}")}><code>{ text }</code>
-                                <button class="plain square" title={label.clone()} aria-label={label} onclick={scene.command_callback(Command::RemoveBreakpoint(index))}>{ icon("close") }</button></li>
+                                <button class="plain square" data-testid={format!("stop-remove-{index}")} title={label.clone()} aria-label={label} onclick={scene.command_callback(Command::RemoveBreakpoint(index))}>{ icon("close") }</button></li>
                         }
                     }) }
                 </ul>

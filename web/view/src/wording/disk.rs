@@ -54,3 +54,19 @@ pub(super) fn describe_disk_event(
         }
     }
 }
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+    use crate::player::Player;
+
+    #[test]
+    fn a_truncation_names_its_first_and_last_entry() {
+        let mut player = Player::new(switchyard_api::builtin::default_scenario()).unwrap();
+        let event = DiskEvent::LogTruncated { index: 5, entries: 3 };
+        assert_eq!(
+            describe_disk_event(&player.frame(), Lang::En, "n1", event),
+            "n1 truncates its log, dropping entries 5 to 7"
+        );
+    }
+}

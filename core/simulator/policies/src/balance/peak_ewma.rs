@@ -183,7 +183,7 @@ impl Balancer for PeakEwma {
 
 #[cfg(test)]
 mod tests {
-    use super::Average;
+    use super::{Average, Outcome};
     use crate::balance::test_driver::{BalancerDriver, nodes_with_weights};
     use switchyard_base::clock::{Duration, MICROS_PER_SECOND, Time};
     use switchyard_base::ids::NodeId;
@@ -236,6 +236,23 @@ mod tests {
             assert_eq!(driver.pick_names(&nodes, 1), "c");
             nodes[2].active = 6; // 7 × 50 above 300
             assert_eq!(driver.pick_names(&nodes, 1), "a");
+        }
+    }
+
+    #[test]
+    fn an_answer_moves_the_average_both_ways_and_a_withdrawn_call_only_up() {
+        let cases = [
+            (Outcome::Answered, 10, "b"),
+            (Outcome::Answered, 900, "a"),
+            (Outcome::Withdrawn, 10, "a"),
+        ];
+        for (outcome, millis, expected) in cases {
+            let mut driver = BalancerDriver::new("peak_ewma: {choices: 0}");
+            let later = Time(60 * MICROS_PER_SECOND);
+            driver.report(Time::ZERO, NodeId(0), Duration::from_millis(100), Outcome::Answered);
+            driver.report(Time::ZERO, NodeId(1), Duration::from_millis(300), Outcome::Answered);
+            driver.report(later, NodeId(1), Duration::from_millis(millis), outcome);
+            assert_eq!(driver.pick_names(&nodes_with_weights(&[1, 1]), 1), expected, "{millis}");
         }
     }
 

@@ -1,7 +1,7 @@
 //! A test harness that drives a balancer directly. Nodes are called a, b, c, ...; regions lie on a
 //! line.
 
-use super::{Balance, Balancer, Context, Key, NodeState, Request};
+use super::{Balance, Balancer, Context, Key, NodeState, Outcome, Request};
 use crate::testing::build_policy;
 use switchyard_base::candidate::CandidateId;
 use switchyard_base::clock::{Duration, Time};
@@ -21,6 +21,10 @@ impl BalancerDriver {
 
     pub(crate) fn finished(&mut self, node: NodeId, response: Option<Duration>) {
         self.balancer.finished(Time::ZERO, node, TaskId(0), response);
+    }
+
+    pub(crate) fn report(&mut self, now: Time, node: NodeId, elapsed: Duration, outcome: Outcome) {
+        self.balancer.on_outcome(now, node, TaskId(0), elapsed, outcome);
     }
 
     pub(crate) fn pick(&mut self, request: &Request, nodes: &[NodeState]) -> Option<NodeId> {

@@ -118,6 +118,22 @@ fn transfer_the_target_is_brought_up_to_date_and_leads() {
     assert_eq!(cluster.term(id(2)), 2);
 }
 
+/// 3.10: the target needs the leader's whole log to win its votes, and not only the committed part.
+#[test]
+fn transfer_waits_for_the_entries_that_are_not_committed() {
+    let mut cluster = Cluster::new(3, Params::default());
+    cluster.elect(id(0));
+    cluster.deliver_all();
+    cluster.propose(id(0), 1);
+    assert!(matches!(cluster.transfer(id(0), id(2)), Some(Response::Transferring { .. })));
+    for envelope in &cluster.network {
+        assert!(!matches!(envelope.message, Message::TimeoutNow { .. }));
+    }
+
+    cluster.deliver_all();
+    assert_eq!(cluster.leader(), Some(id(2)));
+}
+
 /// 3.10: meanwhile the leader takes no proposals; "if [...] not complete after about an election
 /// timeout, the prior leader aborts the transfer and resumes accepting client requests".
 #[test]
