@@ -5,6 +5,6 @@
 
 pub use switchyard_api::session::{
     ActionRejected, AdvanceOutcome, BRANCHES_MAX, BranchId, BranchPoint, BranchTree, BranchView,
-    BreakpointHit, EVENTS_MAX, IntermediateHash, MetricDiff, ReplayDivergence, Session,
-    SharedBranch, UserAction, ViewDiff, Watch, diff_views,
+    BreakpointHit, EVENTS_MAX, IntermediateHash, MetricDiff, ReplayDivergence, ScenarioSource,
+    Session, SharedBranch, UserAction, ViewDiff, Watch, diff_views,
 };

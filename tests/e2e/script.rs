@@ -166,3 +166,19 @@ async fn a_scenario_with_an_error_is_kept_until_it_is_discarded() -> Result<()> 
     })
     .await
 }
+
+/// The browser ignores the address that the page writes once a reload has begun.
+#[tokio::test]
+async fn an_edit_right_before_a_reload_is_shown_and_runs() -> Result<()> {
+    with_page("script_reload", async |page| {
+        page.open("#write").await?;
+        page.expect_text("rival-0-0", &["10.3 s"]).await?;
+        for source in [SJF.to_owned(), format!("{SJF} // again")] {
+            page.fill("script", &source).await?;
+            page.client.refresh().await?;
+            wait_for_source(page, &source).await?;
+        }
+        Ok(())
+    })
+    .await
+}

@@ -14,6 +14,7 @@ mod watching;
 
 mod random;
 mod keeping_work;
+mod typed_text;
 mod addresses;
 mod small_program;
 mod waiting_requests;

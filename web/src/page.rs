@@ -44,6 +44,7 @@ mod presentation;
 mod racing;
 mod recording;
 mod runs;
+mod scenario_text;
 mod time_travel;
 mod tools;
 
@@ -112,8 +113,8 @@ pub struct Common {
     history: History,
     autosave: Autosave,
     embedding: Embedding,
-    /// Name of the file being read. A run that is opened in the meantime supersedes the file.
-    loading_file: Option<String>,
+    /// The name and content of the file being read. A run that is opened meanwhile supersedes it.
+    loading_file: Option<(String, Rc<Vec<u8>>)>,
     /// The note that names the chosen sheet, if the last file was a workbook with several.
     sheet_note: Option<String>,
     /// The worker of the race's sweep in progress, if any.

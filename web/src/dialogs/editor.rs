@@ -2,24 +2,44 @@
 //! Until the text is applied, the run continues and the text is saved as a draft.
 
 use crate::state::draft::{Draft, DraftEdit, DraftId};
-use crate::state::{Command, Scene};
+use crate::state::{Command, Scene, Ui};
 use crate::widgets::code::{CodeField, LineMark, Subject};
 use crate::widgets::field_link::field_link;
 use crate::widgets::notes;
 use std::rc::Rc;
+use switchyard_api::hint::truncate_for_message;
 use switchyard_api::scenario::Scenario;
+use switchyard_api::session::Session;
 use switchyard_view::caret::field_at;
 use switchyard_view::library::{self, describe_error};
 use switchyard_view::text::Text;
 use yew::{Callback, Component, Context, Html, html};
 
+/// Returns the name of the draft that edits the scenario of `session`. Each text of a scenario has
+/// its own edit, whatever the user has done during the run.
+pub fn draft_id(session: &Session, ui: &Ui) -> DraftId {
+    let scenario = session.scenario();
+    let name = format!("scenario.{}", truncate_for_message(&scenario.title));
+    let base = session.source().map_or_else(|| scenario.to_yaml(), |it| it.text().to_owned());
+    DraftId::edit_of(&name, &ui.lasting_student, &base)
+}
+
+/// Returns the text that the editor shows without a draft. That is the user's own, or else the
+/// scenario with the user's actions during the run, such as crashes.
+pub fn original_text(session: &Session) -> String {
+    match session.source() {
+        Some(source) => source.text().to_owned(),
+        None => session.to_scenario().to_yaml(),
+    }
+}
+
 /// The scenario editor component.
 pub struct ScenarioEditor {
     text: String,
-    /// The YAML of the current run, including manual inputs (the user's actions during the run,
-    /// such as crashes).
+    /// The text of the current run; see [`original_text`].
     original: String,
-    /// The draft of the scenario, which is named by its text without manual inputs.
+    /// The scenario with the user's actions, if `original` lacks them.
+    with_inputs: Option<String>,
     draft: Draft,
     /// The path of the scenario field at the caret.
     field: String,
@@ -33,6 +53,8 @@ pub enum Msg {
     Caret(usize),
     /// Discards the draft and restores the text of the current run.
     Discard,
+    /// Writes the scenario anew, with the user's actions in its script.
+    IncludeInputs,
     /// Starts a run from the edited text.
     Apply,
 }
@@ -47,17 +69,14 @@ impl Component for ScenarioEditor {
         // keystroke.
         wasm_bindgen_futures::spawn_local(switchyard_script_loader::preload());
         let session = cx.props().frame.session();
-        let original = if session.inputs().is_empty() {
-            session.scenario().to_yaml()
-        } else {
-            session.to_scenario().to_yaml()
-        };
+        let original = original_text(&session);
+        let lacks_inputs = session.source().is_some() && !session.inputs().is_empty();
         let ui = &cx.props().ui;
-        let draft =
-            Draft::read(&ui.storage, DraftId::scenario(session.scenario(), &ui.lasting_student));
+        let draft = Draft::read(&ui.storage, draft_id(&session, ui));
         Self {
             text: draft.text().map_or(&*original, |text| text).to_owned(),
             original,
+            with_inputs: lacks_inputs.then(|| session.to_scenario().to_yaml()),
             draft,
             field: String::new(),
         }
@@ -71,6 +90,7 @@ impl Component for ScenarioEditor {
                 return std::mem::replace(&mut self.field, field) != self.field;
             }
             Msg::Discard => self.original.clone(),
+            Msg::IncludeInputs => self.with_inputs.clone().unwrap_or_default(),
             Msg::Apply => {
                 cx.props().emit.emit(Command::OpenText(self.text.clone()));
                 return false;
@@ -81,6 +101,7 @@ impl Component for ScenarioEditor {
             let edit = match msg {
                 // The button is next to "Apply", so its effect can be taken back.
                 Msg::Discard => DraftEdit::SetAside,
+                Msg::IncludeInputs => DraftEdit::Replace((*text).into()),
                 _ if is_original => DraftEdit::Discard,
                 _ => DraftEdit::Type((*text).into()),
             };
@@ -137,6 +158,10 @@ impl Component for ScenarioEditor {
                     if self.draft.has_earlier(&self.text) {
                         <button class="plain" data-testid="editor-restore"
                             onclick={scene.command_callback(Command::Draft(self.draft.id().clone(), DraftEdit::RestoreEarlier))}>{ scene.translate(Text::DraftRestore) }</button>
+                    }
+                    if self.with_inputs.as_ref().is_some_and(|text| *text != self.text) {
+                        <button class="plain" data-testid="editor-include-inputs"
+                            onclick={cx.link().callback(|_| Msg::IncludeInputs)}>{ scene.translate(Text::EditorIncludeInputs) }</button>
                     }
                     <button class="plain" data-testid="editor-discard" disabled={self.text == self.original}
                         onclick={cx.link().callback(|_| Msg::Discard)}>{ scene.translate(Text::EditorDiscard) }</button>

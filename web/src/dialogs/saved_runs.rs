@@ -1,6 +1,7 @@
 //! The dialog that lists saved runs, each with its name, description and actions. A deleted run can
 //! be restored for as long as the dialog stays open.
 
+mod namesakes;
 mod pictures;
 
 use super::database;
@@ -13,6 +14,7 @@ use crate::widgets::dialog::Modal;
 use crate::widgets::draft_input::DraftInput;
 use crate::widgets::icons::icon;
 use crate::{browser, page_url};
+use namesakes::Namesakes;
 use pictures::{ThumbnailMsg, Thumbnails};
 use std::future::Future;
 use switchyard_view::text::{Lang, Text};
@@ -54,6 +56,7 @@ pub struct SavedRunsDialog {
     status: String,
     deleted: Vec<(SavedRun, String)>,
     thumbnails: Thumbnails,
+    namesakes: Namesakes,
     name_input: NodeRef,
 }
 
@@ -70,6 +73,7 @@ impl Component for SavedRunsDialog {
             status: String::new(),
             deleted: Vec::new(),
             thumbnails: Thumbnails::default(),
+            namesakes: Namesakes::default(),
             name_input: NodeRef::default(),
         }
     }
@@ -82,6 +86,11 @@ impl Component for SavedRunsDialog {
                 self.listing = Some(listing);
             }
             Msg::Thumbnail(message) => {
+                if let ThumbnailMsg::Link(Some(link)) = &message
+                    && let Some(entry) = self.thumbnails.current_id().and_then(|id| self.entry(id))
+                {
+                    self.namesakes.add(&entry.clone(), link);
+                }
                 return self.thumbnails.on_drawn(
                     message,
                     cx.props(),
@@ -351,6 +360,7 @@ impl SavedRunsDialog {
                 }
                 <p class="soft">
                     if is_saved && entry.name != entry.localised_title(lang) { <span>{ entry.localised_title(lang) }</span> }
+                    { for self.namesakes.describe(entry).into_iter().map(|setting| html! { <span><code>{ setting }</code></span> }) }
                     { for entry.describe(lang).into_iter().map(|part| html! { <span>{ part }</span> }) }
                     <time datetime={iso}>{ scene.translate_with(if is_saved { Text::SavedWhen } else { Text::UnsavedLeftAt }, &[&local_time]) }</time>
                 </p>

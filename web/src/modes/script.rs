@@ -19,12 +19,14 @@ use switchyard_api::link;
 use switchyard_api::scenario::Scenario;
 use switchyard_api::script::{Role, Script, ScriptError, compile_and_list_params};
 use switchyard_text::Message;
-use switchyard_view::script::{compile, infer_role, sample_scenario, trial_run_error};
+use switchyard_view::script::{
+    compile, infer_role, sample_scenario, scripted_role, trial_run_error,
+};
 use switchyard_view::text::Text;
 use switchyard_view::{effective, library};
 use yew::{Html, html};
 
-/// The parameter of a link that has the role, while the run has no script for it yet.
+/// The parameter of a link that has the role, unless that is the role of the run's first script.
 const LINK_PARAM: &str = "write";
 
 /// Opens the editor for a command, a `.rhai` file, the parameter `write`, or a run with a script.
@@ -36,14 +38,17 @@ pub fn open(opening: Opening, common: &mut Common) -> Opened {
             return open_file(name, bytes, common).map_or(Opened::Handled, Opened::mode);
         }
         Opening::Address => open_at_address(common),
-        Opening::Run(_) if common.ui.exercise.is_some() => EditorState::for_run(common),
+        Opening::Run(params) if common.ui.exercise.is_some() => {
+            EditorState::for_run(common).map(|editor| editor.with_linked_draft(params))
+        }
         // A figure shows only the run of a script.
         Opening::Run(params) if common.ui.embed.is_none() => {
             let role = params.get(LINK_PARAM).and_then(|key| Role::from_key(key));
             let has_effect =
                 |role: &Role| common.player.session().borrow().scenario().has_decisions_for(*role);
             let requested = role.filter(has_effect).map(|role| EditorState::for_role(role, common));
-            requested.or_else(|| EditorState::for_run(common))
+            let editor = requested.or_else(|| EditorState::for_run(common));
+            editor.map(|editor| editor.with_linked_draft(params))
         }
         _ => None,
     };
@@ -141,8 +146,15 @@ impl Mode for EditorState {
         facts.title =
             Some(exercise_title.unwrap_or(common.translate(Text::ScriptTitle)).to_owned());
         facts.edited_role = Some(self.role);
-        if effective::script(common.player.session().borrow().model(), self.role).is_none() {
+
+        // A run may have several scripts, and its link opens the first unless it names another.
+        let session = common.player.session().borrow();
+        if scripted_role(session.model()) != Some(self.role) {
             facts.link_params = vec![(LINK_PARAM, self.role.key().to_owned())];
+        }
+        let running = effective::script(session.model(), self.role);
+        if running.is_none_or(|script| *script.source() != *self.source) {
+            facts.link_params.push((link::DRAFT_PARAM, self.source.to_string()));
         }
     }
 

@@ -1,5 +1,6 @@
 //! Seeded random sequences of commands and work, mixed with reloads, Back, Forward, a second tab and
-//! a failing storage.
+//! a failing storage. Every text must return as it was typed, and every link must open to what its
+//! sender saw.
 //!
 //! `SEEDS=0..10000 cargo test -p switchyard-web -p switchyard-features -- random_sequences` plays
 //! a range of seeds. A failure prints its seed and its steps.
@@ -10,10 +11,11 @@ use super::work::{Kind, Work, draft_text, follow_fragment, shown_run};
 use crate::background::WorkerJob;
 use crate::page::{Event, describe_command};
 use crate::programs::playground::Playground;
-use crate::state::Command;
 use crate::state::draft::DraftEdit;
+use crate::state::{Command, Dialog};
 use std::panic::{AssertUnwindSafe, catch_unwind};
 use switchyard_api::rng::Rng;
+use switchyard_api::session::ScenarioSource;
 use switchyard_support::scope::quick_or_full;
 use switchyard_view::actions::{ACTIONS, Verb};
 
@@ -88,6 +90,7 @@ impl Sequence {
             }
         }
         self.check_address();
+        self.check_share();
 
         while !self.browser.tabs.is_empty() {
             self.browser.close_tab();
@@ -116,6 +119,7 @@ impl Sequence {
             46..70 => self.enter_work(number),
             70..74 => self.look_elsewhere_and_return(),
             74..77 => self.check_address(),
+            77..80 => self.check_share(),
             _ => self.use_browser(),
         }
     }
@@ -283,6 +287,30 @@ impl Sequence {
         );
     }
 
+    /// Checks that a link for somebody else opens in an empty profile to what the sender sees,
+    /// unless the sender is told that there can be no link.
+    fn check_share(&mut self) {
+        self.log.push("share, and open the link in an empty profile".to_owned());
+        let sender = &mut self.browser;
+        sender.come_to_rest();
+        sender.tabs[0].clipboard.clear();
+        sender.send(Command::Share);
+        sender.wait();
+        let Some((_, url)) = sender.tab().clipboard.split_once(".org/") else {
+            let ui = sender.ui();
+            let is_told = ui.offer.is_some() || ui.toast.is_some() || ui.dialog != Dialog::None;
+            return assert!(is_told, "nothing was copied, and nothing says why");
+        };
+
+        let recipient = Browser::open(url);
+        assert_eq!(
+            screen_of(&recipient),
+            screen_of(sender),
+            "{:?} at {url}",
+            recipient.ui().banner
+        );
+    }
+
     /// Checks that the open mode belongs to the run, and that nothing is left of a closed one.
     fn check_modes(&self) {
         let (ui, scenario) = (self.browser.ui(), self.browser.scenario());
@@ -318,6 +346,17 @@ impl Sequence {
     }
 }
 
+/// Returns what a link for somebody else promises to show, as text.
+fn screen_of(browser: &Browser) -> String {
+    let mode = &browser.ui().mode;
+    match mode.key {
+        // The link begins the story anew.
+        "story" => format!("{:?}", mode.story.as_ref().map(|story| &story.address)),
+        "script" | "jobs" => format!("{}\n{}", state_of(browser), browser.editor_text()),
+        _ => state_of(browser),
+    }
+}
+
 /// Returns what an address promises to reopen, as text.
 fn state_of(browser: &Browser) -> String {
     let (ui, mut scenario) = (browser.ui(), browser.scenario());
@@ -335,7 +374,9 @@ fn state_of(browser: &Browser) -> String {
         _ => {
             scenario.script.sort_by_key(|step| step.at);
             let lanes = ui.race.as_ref().map(|race| race.lane_choices.len());
-            format!("{} {:?} {lanes:?}\n{}", mode.key, mode.link_params, scenario.to_yaml())
+            let session = browser.common().player.session().borrow();
+            let typed = session.source().map_or("", ScenarioSource::text);
+            format!("{} {:?} {lanes:?}\n{}{typed}", mode.key, mode.link_params, scenario.to_yaml())
         }
     }
 }

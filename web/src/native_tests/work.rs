@@ -3,6 +3,7 @@
 //! Each piece has a mark that no other text contains.
 
 use super::browser::{Browser, Profile};
+use crate::dialogs::editor;
 use crate::modes::brief::BriefRequest;
 use crate::modes::builder::BuildRequest;
 use crate::modes::jobs::JobsRequest;
@@ -19,6 +20,9 @@ use switchyard_view::builder::{Change, Edit};
 
 /// The number of times that a user presses a button which goes round the earlier versions.
 const RESTORE_COUNT: usize = 10;
+
+/// The end of a typed line, with what a careless store or link would change.
+const AWKWARD_TEXT: &str = "  \t\"注释\" 100% & a+b=<c> \\n 🚂 ";
 
 /// A kind of work.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -51,6 +55,8 @@ pub struct Work {
     pub mark: String,
     /// The student whom the address named, if the work is stored by student.
     pub student: String,
+    /// The whole text, if it was typed into an editor. It must return byte for byte.
+    text: Option<String>,
     home: Home,
 }
 
@@ -58,6 +64,8 @@ pub struct Work {
 #[derive(Clone, Debug)]
 enum Home {
     SavedRuns,
+    /// The saved runs or, once a control has written the scenario anew, the editor with this draft.
+    Applied(DraftId),
     /// An editor, with the name of its draft.
     Editor(DraftId),
     /// The script editor for this role, at this URL.
@@ -129,6 +137,7 @@ impl Kind {
             format!("play/?exercise={}{}", exercise.assignment.link(), student.unwrap_or_default())
         });
 
+        let mut typed = None;
         let home = match self {
             Self::System => {
                 browser.request(BuildRequest::Edit(Box::new(Edit::Rename(0, mark.clone()))));
@@ -140,8 +149,13 @@ impl Kind {
                 if number.is_multiple_of(2) {
                     scenario.title = format!("Scenario {number}");
                 }
-                browser.send(Command::OpenText(scenario.to_yaml()));
-                Home::SavedRuns
+                let text = format!("# {mark}{AWKWARD_TEXT}\n\n{}\n", scenario.to_yaml());
+                let edit = DraftEdit::Type(text.as_str().into());
+                let id = self.draft_id(browser);
+                browser.send(Command::Draft(id.clone(), edit));
+                browser.send(Command::OpenText(text.clone()));
+                typed = Some(text);
+                Home::Applied(id)
             }
             Self::Job => {
                 browser.request(JobsRequest::SetCell(0, Column::Name, mark.clone()));
@@ -149,8 +163,9 @@ impl Kind {
             }
             Self::Script | Self::BrokenScript => {
                 let comment = if self == Self::Script { "//" } else { "}" };
-                let source = format!("{}\n{comment} {mark}\n", browser.editor_text());
-                browser.request(ScriptRequest::TrySource(source.into()));
+                let source = format!("{}\n{comment} {mark}{AWKWARD_TEXT}\n", browser.editor_text());
+                browser.request(ScriptRequest::TrySource(source.as_str().into()));
+                typed = Some(source);
                 Home::Script(
                     exercise_url.unwrap_or(page_of_student.to_owned()),
                     ui.mode.edited_role?,
@@ -177,15 +192,16 @@ impl Kind {
             }
             Self::ScenarioDraft | Self::Raft | Self::ExerciseForm => {
                 let id = self.draft_id(browser);
-                let text = format!("{} {mark}", draft_text(browser, &id));
-                browser.send(Command::Draft(id.clone(), DraftEdit::Type(text.into())));
+                let text = format!("{} {mark}{AWKWARD_TEXT}", draft_text(browser, &id));
+                browser.send(Command::Draft(id.clone(), DraftEdit::Type(text.as_str().into())));
+                typed = Some(text);
                 Home::Editor(id)
             }
         };
 
         let student = if self == Self::Raft { ui.student } else { String::new() };
         let is_shown = matches!(home, Home::Editor(_)) || shown_work(browser).contains(&mark);
-        is_shown.then_some(Work { mark, student, home })
+        is_shown.then_some(Work { mark, student, text: typed, home })
     }
 
     /// Returns the name of the draft that this kind's editor shows, as its component finds it.
@@ -194,9 +210,7 @@ impl Kind {
         match self {
             Self::Raft => own_draft_id(&ui.student),
             Self::ExerciseForm => DraftId::new("maker", &ui.lasting_student),
-            _ => {
-                DraftId::scenario(browser.common().frame.session().scenario(), &ui.lasting_student)
-            }
+            _ => editor::draft_id(&browser.common().frame.session(), ui),
         }
     }
 }
@@ -210,13 +224,17 @@ impl Work {
             // A new tab deletes the runs that are over their limits.
             let runs = open("play/").profile.runs;
             let mut links = runs.values().filter_map(|(_, link)| RunLink::decode(link).ok());
-            links.any(|link| link.to_scenario().to_yaml().contains(&self.mark))
+            links.any(|link| {
+                link.source.as_ref().is_some_and(|source| self.is_in(source.text()))
+                    || link.to_scenario().to_yaml().contains(&self.mark)
+            })
         };
 
         match &self.home {
             Home::SavedRuns => is_in_saved_run(),
             Home::Page(url) => shown_work(&open(url)).contains(&self.mark),
-            Home::Editor(id) => {
+            Home::Applied(_) if is_in_saved_run() => true,
+            Home::Editor(id) | Home::Applied(id) => {
                 let restore = Command::Draft(id.clone(), DraftEdit::RestoreEarlier);
                 self.appears(open("play/"), &restore, &|browser| draft_text(browser, id))
             }
@@ -241,6 +259,11 @@ impl Work {
         }
     }
 
+    /// Returns whether `shown` has the work. Later typing only adds to its end.
+    fn is_in(&self, shown: &str) -> bool {
+        shown.contains(self.text.as_ref().unwrap_or(&self.mark))
+    }
+
     /// Returns whether `read` gives the work, at once or after `restore` has been repeated.
     fn appears(
         &self,
@@ -249,7 +272,7 @@ impl Work {
         read: &dyn Fn(&Browser) -> String,
     ) -> bool {
         for _ in 0..RESTORE_COUNT {
-            if read(&browser).contains(&self.mark) {
+            if self.is_in(&read(&browser)) {
                 return true;
             }
             browser.send(restore.clone());
@@ -258,9 +281,14 @@ impl Work {
     }
 }
 
+/// Returns the text with which the scenario editor opens if it has no draft.
+pub fn scenario_text(browser: &Browser) -> String {
+    editor::original_text(&browser.common().player.session().borrow())
+}
+
 /// Returns the texts of the run and of the mode's editor.
 pub fn shown_run(browser: &Browser) -> String {
-    browser.scenario().to_yaml() + &browser.editor_text()
+    scenario_text(browser) + &browser.editor_text()
 }
 
 /// Returns the texts of the run, the mode's editor and the recorder.

@@ -65,7 +65,7 @@ impl Common {
         mapping: Option<ColumnDialog>,
     ) {
         self.ui_mut().toast = Some(self.ui.lang.translate_with(Text::Opening, &[&name]));
-        self.loading_file = Some(name.clone());
+        self.loading_file = Some((name.clone(), Rc::clone(&bytes)));
         self.ask(Effect::StopTimer(Timer::Toast));
         self.ask_job(Job::Parse { name, bytes, columns, mapping });
     }
@@ -85,9 +85,9 @@ impl Common {
         opened: OpenResult,
         mapping: Option<ColumnDialog>,
     ) {
-        if self.loading_file.as_deref() != Some(name) {
+        let Some((_, bytes)) = self.loading_file.clone().filter(|(it, _)| it == name) else {
             return;
-        }
+        };
         self.cancel_file_load();
 
         let (opened, ignored) = match opened {
@@ -98,7 +98,12 @@ impl Common {
             Err(error) => (Err(error), Vec::new()),
         };
 
-        if !self.begin_scenario(opened, name) {
+        let has_begun = self.begin_scenario(opened, name);
+        if has_begun && let Some(source) = library::source_in(name, &bytes) {
+            self.keep_source(source);
+        }
+
+        if !has_begun {
             if let (Some(note), Some(banner)) = (self.sheet_note.clone(), &mut self.ui_mut().banner)
             {
                 banner.detail = format!("{} ({note})", banner.detail);

@@ -215,6 +215,7 @@ impl Common {
         let session = self.player.session().borrow();
         let is_plain = self.player.is_playing()
             && session.inputs().is_empty()
+            && session.source().is_none()
             && ui.mode.fragment.is_none()
             && ui.mode.link_params.is_empty()
             && ui.race.is_none()

@@ -194,6 +194,10 @@ impl Common {
                 return false;
             }
         };
+        // A replay is for somebody else, who has no actions to take back.
+        if !loaded.is_replay && self.ui.embed.is_none() {
+            loaded.player.session().borrow_mut().recall_inputs();
+        }
         if loaded.is_replay && !self.device.prefers_reduced_motion {
             loaded.player.replay_inputs();
         }

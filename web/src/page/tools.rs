@@ -4,12 +4,11 @@
 use super::Common;
 use super::effect::{Effect, Job, Timer};
 use super::event::Answer;
-use crate::state::draft::{DraftEdit, DraftId};
 use crate::state::{Command, Dialog, Layout, Pane, SelectedItem};
 use switchyard_api::clock::Time;
 use switchyard_api::cost;
 use switchyard_api::scenario::Scenario;
-use switchyard_view::library::{self, OpenError};
+use switchyard_view::library;
 use switchyard_view::panel::Tab;
 
 impl Common {
@@ -176,32 +175,6 @@ impl Common {
         {
             self.player.seek(at);
             self.player.set_playing(false);
-        }
-    }
-
-    /// Runs the scenario in the editor. Under the same title it is a new version of the same work.
-    fn apply_scenario_text(&mut self, text: &str) {
-        let old = self.player.session().borrow().scenario().clone();
-        let result = library::parse(text).and_then(|scenario| {
-            if scenario.title == old.title {
-                self.reload_run(scenario.into()).map_err(OpenError::from)
-            } else {
-                self.replace_run(scenario.into()).map_err(OpenError::from)
-            }
-        });
-        if let Err(error) = result {
-            return self.show_scenario_error(&error, "");
-        }
-
-        self.mark_dirty();
-        self.ui_mut().dialog = Dialog::None;
-        // The draft goes, so its text must be in the address at once.
-        self.write_address_after_event();
-        let id = DraftId::scenario(&old, &self.ui.lasting_student);
-        if self.draft(id.clone()).text().is_some_and(|draft| **draft == *text) {
-            // The run has everything but the comments.
-            let edit = if text.contains('#') { DraftEdit::SetAside } else { DraftEdit::Discard };
-            self.edit_draft(id, edit);
         }
     }
 

@@ -14,8 +14,6 @@
 
 use super::storage::{Entry, Storage, Write};
 use std::rc::Rc;
-use switchyard_api::hint::truncate_for_message;
-use switchyard_api::scenario::Scenario;
 
 /// The maximum number of earlier versions. The oldest is dropped first.
 const EARLIER_MAX: usize = 8;
@@ -52,12 +50,6 @@ impl DraftId {
     /// Names the edit of the text `base`.
     pub fn edit_of(name: &str, student: &str, base: &str) -> Self {
         Self { base: Some(base.into()), ..Self::new(&format!("typed.{name}"), student) }
-    }
-
-    /// Names the edit of `scenario`.
-    pub fn scenario(scenario: &Scenario, student: &str) -> Self {
-        let name = format!("scenario.{}", truncate_for_message(&scenario.title));
-        Self::edit_of(&name, student, &scenario.to_yaml())
     }
 
     /// Returns the name of a draft that has always had the student's ID, so that the one without an

@@ -231,8 +231,9 @@ fn title_of(scenario: &Scenario) -> String {
     parts.join(", ")
 }
 
+/// Returns the key of the run's scenario if it is built in. One with the user's comments is not.
 fn builtin_key(run_link: &RunLink) -> Option<&'static str> {
-    builtin::key_of(&run_link.scenario)
+    builtin::key_of(&run_link.scenario).filter(|_| run_link.source.is_none())
 }
 
 /// The result of looking for autosaves of closed tabs.

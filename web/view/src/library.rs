@@ -11,6 +11,7 @@ use switchyard_api::exercise::Assignment;
 use switchyard_api::import::Format;
 use switchyard_api::import::table::ColumnMap;
 use switchyard_api::scenario::{Scenario, ScenarioError};
+use switchyard_api::session::ScenarioSource;
 use switchyard_api::{cost, import, link, script};
 
 /// The key of the scenario that the playground opens with. Embeds and the command line that name no
@@ -122,6 +123,16 @@ pub fn worker_count_if_default_scenario(scenario: &Scenario) -> Option<u16> {
 /// Returns an error that describes the first problem in `text`.
 pub fn parse(text: &str) -> Result<Scenario, OpenError> {
     Ok(Scenario::parse(text)?)
+}
+
+/// Returns the file `name` as the text of a scenario, or `None` if it is another kind of file. Its
+/// lines end as in an editor of the page.
+pub fn source_in(name: &str, bytes: &[u8]) -> Option<ScenarioSource> {
+    let text = import::decode_utf8_file(bytes).ok()?;
+    if import::format_of(name, &text) != Some(Format::Scenario) {
+        return None;
+    }
+    ScenarioSource::parse(&text.replace("\r\n", "\n")).ok()
 }
 
 pub use switchyard_api::import::Imported;

@@ -4,21 +4,29 @@
 //! A link such as `v3.640.eNqd...` consists of the format version, the payload's length and the
 //! payload, which is zlib-compressed JSON in base64url. The zlib checksum detects an altered link,
 //! and the length detects a truncated one. An unchanged built-in scenario is referenced by its key,
-//! which keeps its links short. The link is stored in a URL's fragment, so it is never sent to a
-//! server.
+//! which keeps its links short. A scenario that the user wrote is stored as that text. The link is
+//! stored in a URL's fragment, so it is never sent to a server.
 
 pub use switchyard_base::limit::LINK_LIMIT;
 
-use crate::session::{BranchTree, IntermediateHash, OPENING_STEPS_MAX, ReplayDivergence, Session};
+use crate::session::{
+    BranchTree, IntermediateHash, OPENING_STEPS_MAX, ReplayDivergence, ScenarioSource, Session,
+};
 use payload::{LinkPayload, format_of, invalid_content, read};
 use std::collections::BTreeMap;
 use std::fmt;
 use switchyard_base::clock::Time;
+use switchyard_base::program;
 use switchyard_scenario::{Policies, Problem, Scenario, Step};
 use switchyard_text::Message;
 
 mod payload;
 mod v2;
+
+/// The key in [`RunLink::view`] of an editor's text that does not run, such as a script with an
+/// error. Only the size of a link limits its value.
+#[doc(hidden)]
+pub const DRAFT_PARAM: &str = "draft";
 
 /// The contents of a link.
 ///
@@ -42,6 +50,8 @@ mod v2;
 pub struct RunLink {
     /// The scenario.
     pub scenario: Scenario,
+    /// The user's text of the scenario. It is left out of the link if `scenario` has changed since.
+    pub source: Option<ScenarioSource>,
     /// The branches of the run, with the user's inputs in each.
     pub tree: BranchTree,
     /// The simulated time being viewed.
@@ -66,6 +76,7 @@ impl RunLink {
     pub fn from_scenario(scenario: Scenario) -> Self {
         Self {
             scenario,
+            source: None,
             tree: BranchTree::single_branch(Vec::new()),
             at: Time::ZERO,
             fingerprint: None,
@@ -77,9 +88,10 @@ impl RunLink {
         }
     }
 
-    /// Creates a link to the current time of `session`, with all its branches and hashes.
+    /// Creates a link to the current time of `session`, with its text, branches and hashes.
     pub fn from_session(session: &Session) -> Self {
         Self {
+            source: session.source().cloned(),
             tree: session.tree(),
             at: session.now(),
             fingerprint: Some(session.fingerprint().value()),
@@ -134,8 +146,12 @@ impl RunLink {
         self,
         steps_max: u64,
     ) -> Result<(Session, Option<ReplayDivergence>), Problem> {
-        let Self { scenario, tree, at, fingerprint, marks, .. } = self;
+        let Self { scenario, source, tree, at, fingerprint, marks, .. } = self;
         let mut session = Session::from_tree(scenario, tree, at, steps_max)?;
+        if let Some(source) = program::unless_trimmed(source) {
+            session.set_source(source);
+        }
+
         let is_same_run = fingerprint.is_none_or(|hash| session.seek_fingerprint(hash));
         let divergence = (!is_same_run).then(|| session.find_divergence(&marks));
         Ok((session, divergence))

@@ -23,6 +23,7 @@ mod world_access;
 mod task_input;
 mod watch;
 mod shared;
+mod source;
 
 pub use comparison::BranchPoint;
 pub use diff::{MetricDiff, ViewDiff, diff_views};
@@ -32,6 +33,7 @@ pub(crate) use shared::OPENING_STEPS_MAX;
 pub use shared::{
     BranchTree, INTERMEDIATE_HASHES_MAX, IntermediateHash, ReplayDivergence, SharedBranch,
 };
+pub use source::ScenarioSource;
 pub(crate) use task_input::typical_submit;
 pub use tree::{BRANCH_NAME_MAX, BRANCHES_MAX, BranchId, BranchView};
 pub use watch::{AdvanceOutcome, BreakpointHit, Watch};
@@ -79,6 +81,8 @@ pub const EVENTS_MAX: usize = 200_000;
 /// ```
 pub struct Session {
     scenario: Rc<Scenario>,
+    /// Invariant: this is a text of `scenario`.
+    source: Option<ScenarioSource>,
     /// Invariant: this is the model of `scenario`.
     model: SharedModel,
     /// The ID of the current run. Each replacement of the scenario gets a new one.
@@ -153,6 +157,7 @@ impl Session {
         Ok(Self {
             model: Model::shared(Rc::clone(&scenario)),
             scenario,
+            source: None,
             run_id: 0,
             branches: vec![first],
             next_ids: NextIds { branch: 1, revision: 0, run: 1 },

@@ -7,6 +7,7 @@ texts! {
     InManual: "Manual: ", "用户手册：";
     AllFields: "scenario fields", "场景字段";
     EditorDiscard: "Discard changes", "放弃修改";
+    EditorIncludeInputs: "Rewrite with my actions", "连同我的操作重新生成";
     EditorHint: "The run goes on until you apply. Applying starts it again from the beginning.", "应用之前，当前运行不受影响；应用后从头开始运行。";
     EditorDraftNotSaved: "The browser cannot keep this text: apply it or copy it before you close the editor.", "浏览器无法保存这段文本，关闭编辑器前请先应用或复制。";
     Apply: "Apply", "应用";

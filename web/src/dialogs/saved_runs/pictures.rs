@@ -2,12 +2,15 @@
 //! time. The background worker draws them one by one, newest first, while the dialog is open. They
 //! depend on the page's language and theme, so they are not stored.
 
+use super::namesakes::LINK_LENGTH_MAX;
 use crate::background::{BackgroundWorker, WorkerJob, WorkerMessage};
 use crate::browser;
 use crate::browser::save;
 use crate::state::Scene;
 use crate::state::saved::{SavedRun, store};
 use std::collections::{BTreeMap, VecDeque};
+use switchyard_script_loader::preload_if_needed;
+use switchyard_view::library;
 use switchyard_view::still::{ExportRequest, FigureKind};
 use switchyard_view::theme::Theme;
 use wasm_bindgen_futures::spawn_local;
@@ -51,13 +54,23 @@ impl Thumbnails {
         }
     }
 
+    /// Returns the ID of the run that is being drawn.
+    pub fn current_id(&self) -> Option<&String> {
+        self.current.as_ref()
+    }
+
     /// Starts drawing the next run in the queue.
     fn draw_next(&mut self, callback: &Callback<ThumbnailMsg>) {
         self.current = self.waiting.pop_front();
         if let Some(id) = self.current.clone() {
             let callback = callback.clone();
             spawn_local(async move {
-                callback.emit(ThumbnailMsg::Link(store::load_link(&id).await.ok()))
+                let link = store::load_link(&id).await.ok();
+                if let Some(link) = link.as_ref().filter(|link| link.len() <= LINK_LENGTH_MAX) {
+                    // The dialog decodes the link, which must not wait for the interpreter.
+                    preload_if_needed(|| library::probe_for_script(link)).await;
+                }
+                callback.emit(ThumbnailMsg::Link(link))
             });
         }
     }

@@ -1,13 +1,15 @@
 //! The state of the script editor, and the requests that change it.
 //!
-//! The active script is stored in the scenario, so shared links, undo and races (comparisons of
-//! policies) do not depend on this state. The editor's source differs from it only while the source
-//! has an error or the interpreter is loading.
+//! The active script is stored in the scenario, so undo and races (comparisons of policies) do not
+//! depend on this state. The editor's source differs from it only while the source has an error or
+//! the interpreter is loading. A link then holds both.
 
 use crate::page::Common;
 use crate::state::Ui;
 use crate::state::draft::{Draft, DraftId};
+use crate::state::share::LinkParams;
 use std::rc::Rc;
+use switchyard_api::link::DRAFT_PARAM;
 use switchyard_api::script::{Role, Script, ScriptError};
 use switchyard_api::session::Session;
 use switchyard_view::effective;
@@ -74,6 +76,17 @@ impl EditorState {
         let is_running = running.as_ref().is_some_and(|script| script.source() == source);
         let status = if is_running { ScriptStatus::Running } else { ScriptStatus::Untried };
         Self { role, source: source.into(), status, stored: followed_text(&draft, &common.ui) }
+    }
+
+    /// Shows the text that the sender of a link with these `params` saw, if that did not run.
+    #[must_use]
+    pub fn with_linked_draft(self, params: &LinkParams) -> Self {
+        match params.get(DRAFT_PARAM) {
+            Some(text) => {
+                Self { source: text.as_str().into(), status: ScriptStatus::Untried, ..self }
+            }
+            None => self,
+        }
     }
 
     /// Returns the editor state for a source that has not been applied yet.

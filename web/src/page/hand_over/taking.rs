@@ -80,6 +80,9 @@ impl Page {
         let common = &mut self.common;
         match switchyard_view::share::open_link(link) {
             Ok(opened) => {
+                if common.ui.embed.is_none() {
+                    opened.player.session().borrow_mut().recall_inputs();
+                }
                 common.player.replace(opened.player);
                 common.player.resume(playback);
                 common.note_revision();

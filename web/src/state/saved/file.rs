@@ -89,9 +89,10 @@ pub fn read_links(name: &str, bytes: &[u8]) -> Option<ImportResult> {
 }
 
 /// Converts the result of opening a scenario file, in any supported format, into an imported run.
-pub fn from_scenario(name: &str, opened: OpenResult) -> ImportResult {
+pub fn from_scenario(name: &str, bytes: &[u8], opened: OpenResult) -> ImportResult {
     let run = opened.map(|contents| {
-        let link = RunLink::from_scenario(contents.scenario);
+        let source = library::source_in(name, bytes);
+        let link = RunLink { source, ..RunLink::from_scenario(contents.scenario) };
         (
             vec![ImportedRun {
                 name: stem(name).to_owned(),
@@ -168,7 +169,7 @@ mod tests {
 
     fn read(name: &str, bytes: &[u8]) -> ImportResult {
         read_links(name, bytes)
-            .unwrap_or_else(|| from_scenario(name, library::open(name, bytes, None)))
+            .unwrap_or_else(|| from_scenario(name, bytes, library::open(name, bytes, None)))
     }
 
     fn run(name: &str, at: u64) -> (SavedRun, String) {

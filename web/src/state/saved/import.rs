@@ -36,9 +36,11 @@ pub async fn import_runs(
         let (file_runs, problems) = match bytes {
             Ok(bytes) => match file::read_links(&name, &bytes) {
                 Some(runs) => runs,
-                None => {
-                    file::from_scenario(&name, background::parse_file(&name, &bytes, None).await)
-                }
+                None => file::from_scenario(
+                    &name,
+                    &bytes,
+                    background::parse_file(&name, &bytes, None).await,
+                ),
             },
             Err(problem) => (Vec::new(), vec![format!("{name}: {problem}")]),
         };

@@ -1,10 +1,10 @@
 //! The stored form of a link: its versions, its JSON payload, and the checks of what is read.
 
-use super::{LINK_LIMIT, LinkError, RunLink, scenario_with_inputs, v2};
+use super::{DRAFT_PARAM, LINK_LIMIT, LinkError, RunLink, scenario_with_inputs, v2};
 use crate::builtin;
 use crate::session::{
     BRANCH_NAME_MAX, BRANCHES_MAX, BranchTree, INTERMEDIATE_HASHES_MAX, IntermediateHash,
-    SharedBranch,
+    ScenarioSource, SharedBranch,
 };
 use miniz_oxide::inflate::TINFLStatus;
 use serde::{Deserialize, Serialize};
@@ -45,6 +45,10 @@ pub(super) struct LinkPayload {
     #[serde(skip_serializing_if = "Option::is_none")]
     #[serde(deserialize_with = "program::read_unless_small")]
     scenario: Option<Scenario>,
+    /// The user's text of the scenario, which takes the place of `builtin` and `scenario`.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    #[serde(deserialize_with = "program::read_unless_small")]
+    source: Option<String>,
     /// The second part of the scenario in format 2.
     #[serde(skip_serializing, deserialize_with = "program::read_unless_small")]
     additions: Option<serde_json::Value>,
@@ -103,7 +107,9 @@ fn is_first(index: &usize) -> bool {
 
 impl LinkPayload {
     pub(super) fn new(link: &RunLink) -> Self {
-        let builtin = builtin::key_of(&link.scenario);
+        let source = program::unless_trimmed(link.source.as_ref());
+        let source = source.filter(|source| *source.scenario() == link.scenario);
+        let builtin = builtin::key_of(&link.scenario).filter(|_| source.is_none());
         let branch = |branch: &SharedBranch| PackedBranch {
             name: branch.name.clone(),
             parent: branch.parent.map(|(parent, _)| parent),
@@ -120,7 +126,8 @@ impl LinkPayload {
 
         Self {
             engine: link.engine.clone(),
-            scenario: builtin.is_none().then(|| link.scenario.clone()),
+            scenario: (builtin.is_none() && source.is_none()).then(|| link.scenario.clone()),
+            source: source.map(|source| source.text().to_owned()),
             builtin: builtin.map(str::to_owned),
             additions: None,
             inputs: Vec::new(),
@@ -288,7 +295,12 @@ pub(super) fn read(text: &str) -> Result<RunLink, LinkError> {
         return fail(message!("the link needs the playground", "此链接需要完整的演练场"));
     }
 
-    let scenario = packed.scenario(format)?;
+    let source = program::unless_trimmed(packed.source.as_deref()).map(ScenarioSource::parse);
+    let source = source.transpose().map_err(invalid_content)?;
+    let scenario = match &source {
+        Some(source) => source.scenario().clone(),
+        None => packed.scenario(format)?,
+    };
     for branch in tree.branches.iter_mut().filter(|branch| !branch.inputs.is_empty()) {
         scenario.resolve_all(&mut branch.inputs);
         scenario_with_inputs(&scenario, &branch.inputs).check().map_err(invalid_content)?;
@@ -316,7 +328,7 @@ pub(super) fn read(text: &str) -> Result<RunLink, LinkError> {
     let is_too_long = packed
         .view
         .iter()
-        .any(|(key, value)| key.len() > VIEW_BYTES_MAX || value.len() > VIEW_BYTES_MAX);
+        .any(|(key, value)| key != DRAFT_PARAM && key.len().max(value.len()) > VIEW_BYTES_MAX);
     if packed.view.len() > VIEW_ENTRIES_MAX || is_too_long {
         return Err(invalid_content(message!(
             "view: there are at most {VIEW_ENTRIES_MAX} words of {VIEW_BYTES_MAX} bytes",
@@ -326,6 +338,7 @@ pub(super) fn read(text: &str) -> Result<RunLink, LinkError> {
 
     Ok(RunLink {
         scenario,
+        source,
         tree,
         at: packed.at,
         fingerprint,

@@ -7,7 +7,7 @@
 
 use super::branch::{Branch, Snapshot};
 use super::tree::BranchId;
-use super::{EVENTS_MAX, Session};
+use super::{EVENTS_MAX, ScenarioSource, Session};
 use std::collections::VecDeque;
 use std::rc::Rc;
 use switchyard_base::clock::Time;
@@ -69,6 +69,7 @@ pub(super) struct SessionSpec {
     /// The run's ID. Each replacement of the scenario gets a new one.
     pub run: u32,
     pub scenario: Rc<Scenario>,
+    pub source: Option<ScenarioSource>,
     pub branches: Vec<BranchSpec>,
     pub current: BranchId,
     pub position: Position,
@@ -127,6 +128,33 @@ impl Session {
         self.history.undo.pop_back();
     }
 
+    /// Makes the inputs of the current branch the actions that can be undone, as if the user had
+    /// just applied them. A link has no history of its own. The inputs before a fork stay, because
+    /// another branch shares them.
+    #[doc(hidden)]
+    pub fn recall_inputs(&mut self) {
+        let mut spec = self.to_spec();
+        let mut last_fork = Time::ZERO;
+        for branch in &spec.branches {
+            if let Some((parent, at)) = branch.parent
+                && [branch.id, parent].contains(&spec.current)
+            {
+                last_fork = last_fork.max(at);
+            }
+        }
+
+        self.history.undo.clear();
+        while self.history.undo.len() < UNDO_MAX
+            && let Some(step) = spec.branches[self.current].inputs.pop_if(|it| it.at > last_fork)
+        {
+            // An input takes effect one microsecond after it was applied.
+            let now = Time(step.at.0 - 1);
+            spec.branches[self.current].simulated_until = now;
+            spec.position = Position { steps: 0, now };
+            self.history.undo.push_front((UserAction::Acted(Box::new(step.input)), spec.clone()));
+        }
+    }
+
     /// Saves the current state for undo. Call this just before performing `action`.
     pub(super) fn push_undo(&mut self, action: UserAction) {
         let spec = self.to_spec();
@@ -148,6 +176,7 @@ impl Session {
         SessionSpec {
             run: self.run_id,
             scenario: Rc::clone(&self.scenario),
+            source: self.source.clone(),
             branches: self.branches.iter().map(to_branch_spec).collect(),
             current: self.branch(),
             position: self.snapshot.position(),
@@ -160,6 +189,7 @@ impl Session {
         available.extend(old.into_iter().map(|branch| (self.run_id, branch)));
         self.run_id = spec.run;
         self.set_scenario(spec.scenario);
+        self.source = spec.source;
 
         // Claim all unchanged branches first, before any of the others is rebuilt.
         let mut take = |branch_spec: &BranchSpec| {

@@ -208,6 +208,7 @@ impl Session {
         session.restore_spec(SessionSpec {
             run: session.run_id,
             scenario,
+            source: None,
             branches,
             current: id(tree.current),
             position,

@@ -184,6 +184,7 @@ impl Session {
         self.next_ids.run += 1;
         self.next_ids.branch = self.next_ids.branch.max(1);
         self.set_scenario(Rc::new(scenario));
+        self.source = None;
         self.current = 0;
         self.snapshot = snapshot;
         Ok(())

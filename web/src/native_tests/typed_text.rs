@@ -1,0 +1,147 @@
+//! The user's text is the original: it returns as it was typed, and a link holds it.
+
+use super::browser::Browser;
+use super::work::{Kind, draft_text, scenario_text};
+use crate::modes::script::ScriptRequest;
+use crate::state::Command;
+use crate::state::draft::DraftEdit;
+use crate::state::offer::SaveCommand;
+use switchyard_api::scenario::Input;
+
+const SCENARIO: &str = "# The night shift\nversion: 1\ntitle: Night\n\nnodes: [{name: cpu}]  # one\n\
+    workload: [{tasks: [{work: 600ms}, {work: 90s}]}]\n";
+
+fn apply(browser: &mut Browser, text: &str) {
+    let id = Kind::ScenarioDraft.draft_id(browser);
+    browser.send(Command::Draft(id, DraftEdit::Type(text.into())));
+    browser.send(Command::OpenText(text.to_owned()));
+    browser.wait();
+}
+
+/// Opens the link that Share copies in an empty profile.
+fn open_shared(browser: &mut Browser) -> Browser {
+    browser.send(Command::Share);
+    Browser::open(browser.tab().clipboard.split_once(".org/").unwrap().1)
+}
+
+#[test]
+fn an_applied_scenario_returns_after_a_reload_back_and_a_visit_to_the_saved_runs() {
+    let mut browser = Browser::open("play/#convoy-fcfs");
+    apply(&mut browser, SCENARIO);
+    assert_eq!(scenario_text(&browser), SCENARIO);
+    assert_eq!(scenario_text(&open_shared(&mut browser)), SCENARIO);
+
+    browser.reload();
+    assert_eq!(scenario_text(&browser), SCENARIO);
+    browser.choose("leader-crash");
+    browser.wait();
+    assert!(!scenario_text(&browser).contains("night shift"));
+    browser.go(-1);
+    assert_eq!(scenario_text(&browser), SCENARIO);
+
+    browser.choose("leader-crash");
+    browser.wait();
+    let entry = browser.unsaved_runs()[0].0.clone();
+    browser.send(Command::Saved(SaveCommand::Fetch(Box::new(entry))));
+    browser.wait();
+    assert_eq!(scenario_text(&browser), SCENARIO);
+}
+
+#[test]
+fn undo_and_redo_bring_back_the_text_of_each_version() {
+    let mut browser = Browser::open("play/");
+    let second = SCENARIO.replace("# one", "# only one");
+    apply(&mut browser, SCENARIO);
+    apply(&mut browser, &second);
+    browser.send(Command::Undo);
+    assert_eq!(scenario_text(&browser), SCENARIO);
+    browser.send(Command::Redo);
+    assert_eq!(scenario_text(&browser), second);
+}
+
+#[test]
+fn a_built_in_scenario_with_a_comment_is_the_users_own() {
+    let mut browser = Browser::open("play/#convoy-fcfs");
+    let text = format!("# Ask about this\n{}", scenario_text(&browser));
+    apply(&mut browser, &text);
+    browser.choose("leader-crash");
+    browser.wait();
+    assert_eq!(browser.unsaved_runs()[0].0.builtin, None);
+    browser.go(-1);
+    assert_eq!(scenario_text(&browser), text);
+}
+
+#[test]
+fn an_opened_file_keeps_its_text_however_windows_has_saved_it() {
+    let mut browser = Browser::open("play/");
+    let file = format!("\u{feff}{}", SCENARIO.replace('\n', "\r\n"));
+    browser.send(Command::OpenFile("night.yaml".to_owned(), file.into_bytes()));
+    browser.wait();
+    browser.reload();
+    assert_eq!(scenario_text(&browser), SCENARIO);
+}
+
+#[test]
+fn a_text_stays_an_earlier_draft_when_a_control_writes_the_scenario_anew() {
+    let mut browser = Browser::open("play/");
+    apply(&mut browser, SCENARIO);
+    let edited = SCENARIO.replace("600ms", "700ms");
+    apply(&mut browser, &edited);
+    browser.send(Command::OpenScript(switchyard_api::script::Role::Queue));
+    browser.wait();
+    assert!(browser.scenario().has_script());
+
+    let id = Kind::ScenarioDraft.draft_id(&browser);
+    browser.send(Command::Draft(id.clone(), DraftEdit::RestoreEarlier));
+    assert_eq!(draft_text(&browser, &id), edited);
+}
+
+#[test]
+fn a_link_holds_the_script_with_its_error_and_the_run_of_the_last_version_that_worked() {
+    for url in ["play/#write=balance", "play/?exercise=write-shortest"] {
+        let mut browser = Browser::open(url);
+        let broken = format!("{}\nfn broken({}", browser.editor_text(), " ".repeat(5_000));
+        browser.request(ScriptRequest::TrySource(broken.as_str().into()));
+        let recipient = open_shared(&mut browser);
+        assert_eq!(recipient.editor_text(), broken, "{url}");
+        assert_eq!(recipient.scenario(), browser.scenario(), "{url}");
+    }
+}
+
+#[test]
+fn a_linked_script_does_not_destroy_the_recipients_draft() {
+    let mut sender = Browser::open("play/#write=queue");
+    let mut recipient = Browser::open("play/#write=queue");
+    sender.request(ScriptRequest::TrySource("fn theirs(".into()));
+    recipient.request(ScriptRequest::TrySource("fn mine(".into()));
+    sender.send(Command::Share);
+
+    recipient.follow(sender.tab().clipboard.split_once(".org/").unwrap().1);
+    recipient.wait();
+    assert_eq!(recipient.editor_text(), "fn theirs(");
+    recipient.request(ScriptRequest::RestoreEarlier);
+    assert_eq!(recipient.editor_text(), "fn mine(");
+}
+
+#[test]
+fn actions_can_be_undone_after_a_reload() {
+    let mut browser = Browser::open("play/");
+    let mut times = Vec::new();
+    for node in ["n1", "n2"] {
+        browser.animate(10);
+        browser.send(Command::ApplyInput(Input::Crash(node.to_owned())));
+        times.push(browser.scenario().script.last().unwrap().at);
+    }
+    browser.wait();
+    let script = browser.scenario().script;
+    browser.reload();
+
+    browser.press("undo");
+    assert_eq!(browser.scenario().script, script[..1]);
+    assert_eq!(browser.common().frame.view.now.0, times[1].0 - 1);
+    browser.press("undo");
+    assert_eq!(browser.scenario().script, []);
+    browser.press("redo");
+    browser.press("redo");
+    assert_eq!(browser.scenario().script, script);
+}
