@@ -73,9 +73,24 @@ pub fn format_bounded_share(share: f64, round: fn(f64) -> f64) -> String {
     format_decimal(round(share * steps) / steps * 100.0, digits) + " %"
 }
 
+/// Formats an average of a table of jobs with three decimals, and one more for each zero after its
+/// decimal point.
+pub fn format_mean(value: f64) -> String {
+    /// Enough for a millionth, the shortest time, divided among the most jobs.
+    const ZEROS_MAX: u32 = 8;
+    let zeros = (1..=ZEROS_MAX).take_while(|zeros| value * f64::from(10_u32.pow(*zeros)) < 1.0);
+    format_trimmed(value, 3 + zeros.count() as u32)
+}
+
 #[cfg(test)]
 mod tests {
     use super::*;
+
+    #[test]
+    fn a_small_mean_keeps_three_digits() {
+        let shown = [0.0, 20.0 / 3.0, 0.000_016, 0.001 / 3.0, 5e-9].map(format_mean);
+        assert_eq!(shown, ["0", "6.667", "0.000016", "0.000333", "0.000000005"]);
+    }
 
     #[test]
     fn a_near_miss_does_not_look_like_its_bound() {

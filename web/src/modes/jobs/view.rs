@@ -104,7 +104,7 @@ pub fn jobs(scene: &Scene, jobs: &JobTable) -> Html {
 }
 
 fn solution_view(scene: &Scene, jobs: &JobTable) -> Html {
-    let (set, row_indices) = jobs.job_set();
+    let (set, _) = jobs.job_set();
     let lang = scene.ui.lang;
     let mut solutions = Vec::new();
     let mut obstacle = jobs.describe_missing_input(lang);
@@ -146,7 +146,7 @@ fn solution_view(scene: &Scene, jobs: &JobTable) -> Html {
 
     html! {
         <>
-            { overview::overview(scene, jobs, &set, &row_indices, &solutions, obstacle, is_guessed) }
+            { overview::overview(scene, jobs, &set, &solutions, obstacle, is_guessed) }
             if let Some((pasted, table)) = &pasted {
                 { pasted::pasted(scene, pasted, table) }
             }
@@ -159,11 +159,11 @@ fn solution_view(scene: &Scene, jobs: &JobTable) -> Html {
                 <div class={classes!("jobs-found", is_withheld.then_some("withheld"))}>
                     { answer_actions(scene) }
                     if let Some(solution) = chosen {
-                        { chart::chart(scene, &set, jobs.method, &row_indices, solution, &axis, origin) }
+                        { chart::chart(scene, &set, jobs.method, solution, &axis, origin) }
                         { chart::totals(scene, &set, solution) }
                         { chart::formulas(scene, &set) }
                     }
-                    { comparison_table(scene, jobs, &set, &row_indices, &solutions, &axis) }
+                    { comparison_table(scene, jobs, &set, &solutions, &axis) }
                 </div>
             }
         </>
@@ -261,7 +261,6 @@ fn comparison_table(
     scene: &Scene,
     jobs: &JobTable,
     set: &JobSet,
-    row_indices: &[usize],
     solutions: &[(SchedulingMethod, Option<Solution>)],
     axis: &Axis,
 ) -> Html {
@@ -291,7 +290,7 @@ fn comparison_table(
                 </th>
                 <td class="jobs-strip">
                     if let Some(solution) = solution {
-                        { for solution.bars_by_cpu().iter().map(|bars| chart::strip(set, row_indices, bars, axis)) }
+                        { for solution.bars_by_cpu().iter().map(|bars| chart::strip(set, bars, axis)) }
                     } else if *method == SchedulingMethod::Multilevel {
                         <small>{ set.conflict(*method, scene.ui.lang) }</small>
                     }

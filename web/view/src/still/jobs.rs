@@ -1,29 +1,21 @@
 //! The Gantt chart of a table of jobs as a textbook prints it: the policy's name, a strip for each
 //! CPU with the times at which its bars begin and end, and the times of each job.
 
-use super::text_fit::{truncate, wrap};
-use crate::chart::Scale;
-use crate::chart::bars::{BarRenderer, bar_area};
-use crate::drawing::{draw_label, text_width};
+use super::text_fit::wrap;
+use crate::chart::strip::{Strip, StripSize, job_colour};
+use crate::drawing::draw_label;
 use crate::frame::Frame;
-use crate::numbers::format_trimmed;
+use crate::numbers::format_mean;
 use crate::text::{Lang, Text};
 use switchyard_api::clock::Time;
 use switchyard_api::jobs::table::format_micros;
-use switchyard_api::jobs::{
-    FeedbackLevel, GanttBar, JOBS_MAX, JobSet, Schedule, SchedulingMethod, Settings,
-};
-use switchyard_diagram::svg::{Area, Colour, Element, Style, SvgBuilder, TextStyle, svg_number};
+use switchyard_api::jobs::{FeedbackLevel, JOBS_MAX, JobSet, Schedule, SchedulingMethod, Settings};
+use switchyard_diagram::svg::{Area, Colour, Style, SvgBuilder, TextStyle};
 
 const MARGIN: f64 = 24.0;
 const HEADING_SIZE: f64 = 22.0;
-/// The size of the names and times, which must be legible on a slide.
+/// The size of the results, which must be legible on a slide.
 const FONT_SIZE: f64 = 17.0;
-/// The size of a name that is turned to fit a narrow bar.
-const TURNED_SIZE: f64 = 14.0;
-const STRIP_HEIGHT: f64 = 76.0;
-/// The height of a line of times below a strip.
-const TIMES_HEIGHT: f64 = 20.0;
 const ROW_HEIGHT: f64 = 28.0;
 
 /// A run that schedules a table of jobs under one method, and has no inputs.
@@ -114,70 +106,16 @@ pub fn draw(svg: &mut SvgBuilder, frame: &Frame, lang: Lang, width: f64) -> Opti
 
     // The axis spans the whole schedule, so that it stands still in a clip.
     let span = (set.first_arrival(), solution.schedule.end());
-    for mut bars in solution.bars_by_cpu() {
-        bars.retain(|bar| bar.start < now);
-        let strip = Area::new(MARGIN, y + 18.0, inner_width, STRIP_HEIGHT);
-        draw_strip(svg, set, &bars, Scale::new(strip, span), now);
-        y = draw_times(svg, &bars, Scale::new(strip, span), now);
+    let names: Vec<_> = set.jobs.iter().map(|job| job.name.clone()).collect();
+    y += 18.0;
+    for bars in &solution.bars_by_cpu() {
+        let strip = Strip { bars, names: &names, span, now, size: StripSize::SLIDE };
+        strip.draw(svg, (MARGIN, y), inner_width);
+        y += strip.size.height() + 2.0;
     }
 
-    let first_row = Area::new(MARGIN, y + 20.0, inner_width, ROW_HEIGHT);
+    let first_row = Area::new(MARGIN, y, inner_width, ROW_HEIGHT);
     Some(draw_results(svg, set, &solution.schedule, now, lang, first_row))
-}
-
-fn draw_strip(svg: &mut SvgBuilder, set: &JobSet, bars: &[GanttBar], scale: Scale, now: Time) {
-    svg.rect(scale.area, 3.0, Style::line(Colour::Line, 1.0));
-    let mut renderer = BarRenderer::default();
-    for bar in bars {
-        let area = bar_area(scale, scale.area, (bar.start, bar.end.min(now)));
-        renderer.add(svg, area, Style::fill(Colour::for_class(bar.job as u16)));
-        draw_name(svg, area, &set.jobs[bar.job].name);
-    }
-    renderer.finish(svg);
-}
-
-/// Draws `name` across a bar, or else along it. A bar that is too thin for both has only its colour.
-fn draw_name(svg: &mut SvgBuilder, bar: Area, name: &str) {
-    let (x, y) = bar.middle();
-    for size in [FONT_SIZE, TURNED_SIZE] {
-        let style = TextStyle::new(size, Colour::TextOnFill).bold().centred();
-        if text_width(style, name) + 6.0 <= bar.width {
-            return svg.text(x, y + 0.35 * size, style, name);
-        }
-    }
-
-    if bar.width >= TURNED_SIZE {
-        let style = TextStyle::new(TURNED_SIZE, Colour::TextOnFill).centred();
-        let turn = format!("rotate(-90 {} {})", svg_number(x), svg_number(y));
-        let name = truncate(name, TURNED_SIZE, bar.height - 6.0);
-        svg.with_parent(Element::new("g").with("transform", turn), |svg| {
-            svg.text(x, y + 0.35 * TURNED_SIZE, style, &name)
-        });
-    }
-}
-
-/// Labels the beginning and the end of each bar, and returns the y below the labels. A time that
-/// would touch the one before goes into a second line, and is left out if that is taken too.
-fn draw_times(svg: &mut SvgBuilder, bars: &[GanttBar], scale: Scale, now: Time) -> f64 {
-    let mut times: Vec<_> = bars.iter().flat_map(|bar| [bar.start, bar.end]).collect();
-    times.retain(|at| *at <= now);
-    times.dedup();
-
-    let style = TextStyle::new(FONT_SIZE, Colour::Text).centred();
-    let top = scale.area.bottom();
-    let mut free_from = [f64::MIN; 2];
-    for at in times {
-        let text = format_micros(at.0);
-        let half = text_width(style, &text) / 2.0;
-        let tick = scale.x(at);
-        let x = tick.min(scale.area.right() + MARGIN - 2.0 - half).max(2.0 + half);
-        let Some(line) = free_from.iter().position(|free| x - half >= *free) else { continue };
-
-        free_from[line] = x + half + 6.0;
-        svg.line([tick, top, tick, top + 5.0], Style::line(Colour::Text, 1.0));
-        svg.text(x, top + 2.0 + TIMES_HEIGHT * (line + 1) as f64, style, &text);
-    }
-    top + 2.0 * TIMES_HEIGHT - 12.0
 }
 
 /// Draws a row for each job, with its results once it has ended, and then their averages. Returns
@@ -209,7 +147,7 @@ fn draw_results(
         }
         row.y += ROW_HEIGHT;
         let swatch = Area::centred_at((row.x + 7.0, row.middle().1), 14.0, 14.0);
-        svg.rect(swatch, 3.0, Style::fill(Colour::for_class(index as u16)));
+        svg.rect(swatch, 3.0, Style::fill(job_colour(index)));
         draw_row(svg, row, plain, &cells);
     }
 
@@ -217,7 +155,7 @@ fn draw_results(
     lang.translate(Text::JobsAverage).clone_into(&mut cells[0]);
     if schedule.end() <= now {
         let means = [schedule.mean(|job| job.turnaround), schedule.mean(|job| job.waiting)];
-        cells.extend(means.map(|mean| format_trimmed(mean, if mean < 0.1 { 6 } else { 3 })));
+        cells.extend(means.map(format_mean));
     }
     row.y += ROW_HEIGHT;
     draw_row(svg, row, plain.bold(), &cells);

@@ -10,23 +10,17 @@ use crate::widgets::glossary::glossary_term;
 use switchyard_api::clock::{Duration, Time};
 use switchyard_api::jobs::table::format_micros;
 use switchyard_api::jobs::{GanttBar, JobSet, JobTimes, Schedule, SchedulingMethod, Solution};
-use switchyard_diagram::svg::{Area, Colour, Style, SvgBuilder, TextStyle};
+use switchyard_diagram::svg::{Area, Colour, Style, TextStyle};
 use switchyard_view::chart::Scale;
 use switchyard_view::chart::bars::{BarRenderer, bar_area, caption_bar};
-use switchyard_view::drawing::{draw_centred_label, small_style, text_width};
+use switchyard_view::chart::strip::{Strip, StripSize, job_colour};
+use switchyard_view::drawing::{draw_centred_label, small_style};
 use switchyard_view::numbers::format_trimmed;
 use switchyard_view::text::Text;
 use yew::{Html, classes, html};
 
-/// The height of the labels below a strip.
-const STRIP_AXIS_HEIGHT: f64 = 20.0;
-/// The height of a strip at the top of the page, with its labels.
-const WIDE_STRIP_HEIGHT: f64 = 62.0;
-/// The width up to which such a strip grows to label all its bars.
+/// The width up to which the strips at the top of the page grow to label all their bars.
 const WIDE_STRIP_WIDTH_MAX: f64 = 4_000.0;
-
-/// A bar of a strip: its times, and its job's colour and name.
-type Run = ((Time, Time), Colour, String);
 
 /// The time axis that all charts share.
 #[derive(Clone, Copy)]
@@ -126,13 +120,11 @@ pub(super) fn formulas(scene: &Scene, job_set: &JobSet) -> Html {
 }
 
 /// Renders the Gantt chart of one discipline, with each job's times and their averages.
-/// `row_indices` has each job's row in the job table, which determines its colour. With an
-/// `origin`, each end is also shown as a time of day.
+/// With an `origin`, each end is also shown as a time of day.
 pub(super) fn chart(
     scene: &Scene,
     job_set: &JobSet,
     method: SchedulingMethod,
-    row_indices: &[usize],
     solution: &Solution,
     axis: &Axis,
     origin: Option<Origin>,
@@ -150,7 +142,7 @@ pub(super) fn chart(
         html! {
             <tr key={index} data-testid={format!("job-row-{index}")}>
                 <th scope="row" title={job.name.clone()}>{ &job.name }<small>{ admission }</small></th>
-                <td class="jobs-bars">{ bars(scene, job_set, row_indices, solution, axis, index) }</td>
+                <td class="jobs-bars">{ bars(scene, job_set, solution, axis, index) }</td>
                 <td data-testid={format!("job-end-{index}")} data-label={scene.translate(Text::JobsEnd)}>{ format_micros(times.end.0) }
                     if let Some(time) = origin.and_then(|origin| origin.format(times.end)) { <small>{ time }</small> }
                     if late { <small class="bad">{ scene.translate(Text::JobsLate) }</small> }</td>
@@ -188,16 +180,9 @@ fn mean_waiting_calculation(schedule: &Schedule) -> String {
 }
 
 /// Draws the arrival and the waiting, running and I/O intervals of the job at `index`.
-fn bars(
-    scene: &Scene,
-    job_set: &JobSet,
-    row_indices: &[usize],
-    solution: &Solution,
-    axis: &Axis,
-    index: usize,
-) -> Html {
+fn bars(scene: &Scene, job_set: &JobSet, solution: &Solution, axis: &Axis, index: usize) -> Html {
     let arrival = job_set.jobs[index].arrival;
-    let colour = Colour::for_class(row_indices[index] as u16);
+    let colour = job_colour(index);
     let axis = *axis;
     let lang = scene.ui.lang;
     let all_bars = solution
@@ -256,72 +241,38 @@ fn bars(
 }
 
 /// Draws the bars of one CPU in a strip, labelled with the times at which bars begin and end.
-pub(super) fn strip(
-    job_set: &JobSet,
-    row_indices: &[usize],
-    bars: &[GanttBar],
-    axis: &Axis,
-) -> Html {
-    let runs = runs(job_set, row_indices, bars);
-    let axis = *axis;
-    drawing(None, Some(46.0), move |svg, area| draw_strip(svg, &runs, axis, area))
-}
-
-/// Draws a strip for each CPU that is wide enough to label every bar, and scrolls if necessary.
-pub(super) fn wide_strips(
-    scene: &Scene,
-    job_set: &JobSet,
-    row_indices: &[usize],
-    solution: &Solution,
-) -> Html {
-    let axis = Axis::new(job_set.first_arrival(), solution.schedule.end());
-    let cpus: Vec<_> =
-        solution.bars_by_cpu().iter().map(|bars| runs(job_set, row_indices, bars)).collect();
-
-    let mut width_min = 0.0_f64;
-    for ((start, end), _, name) in cpus.iter().flatten() {
-        let name_width = text_width(TextStyle::new(14.0, Colour::TextOnFill).bold(), name);
-        let label_width =
-            (name_width + 5.0).max(text_width(small_style(), &format_micros(end.0)) + 7.0);
-        let share = end.since(*start).0 as f64 / axis.end.since(axis.start).0 as f64;
-        width_min = width_min.max(label_width / share);
-    }
-
-    let label = scene.translate(Text::JobsGantt);
-    let height = WIDE_STRIP_HEIGHT * cpus.len() as f64;
-    scrolling_drawing(label, move |svg, area| {
-        let width = width_min.min(WIDE_STRIP_WIDTH_MAX).ceil().max(area.width);
-        for (index, runs) in cpus.iter().enumerate() {
-            let y = WIDE_STRIP_HEIGHT * index as f64;
-            draw_strip(svg, runs, axis, Area::new(0.0, y, width, WIDE_STRIP_HEIGHT));
-        }
-        [width, height]
+pub(super) fn strip(job_set: &JobSet, bars: &[GanttBar], axis: &Axis) -> Html {
+    let names = job_names(job_set);
+    let bars = bars.to_vec();
+    let span = (axis.start, axis.end);
+    let size = StripSize::ROW;
+    drawing(None, Some(size.height()), move |svg, area| {
+        let strip = Strip { bars: &bars, names: &names, span, now: Time::NEVER, size };
+        strip.draw(svg, (0.0, 0.0), area.width);
     })
 }
 
-fn runs(job_set: &JobSet, row_indices: &[usize], bars: &[GanttBar]) -> Vec<Run> {
-    let run = |bar: &GanttBar| {
-        (
-            (bar.start, bar.end),
-            Colour::for_class(row_indices[bar.job] as u16),
-            job_set.jobs[bar.job].name.clone(),
-        )
-    };
-    bars.iter().map(run).collect()
+/// Draws a strip for each CPU that is wide enough to label every bar, and scrolls if necessary.
+pub(super) fn wide_strips(scene: &Scene, job_set: &JobSet, solution: &Solution) -> Html {
+    let names = job_names(job_set);
+    let cpus = solution.bars_by_cpu();
+    let span = (job_set.first_arrival(), solution.schedule.end());
+    let size = StripSize::PAGE;
+    scrolling_drawing(scene.translate(Text::JobsGantt), move |svg, area| {
+        let strips =
+            cpus.iter().map(|bars| Strip { bars, names: &names, span, now: Time::NEVER, size });
+        let legible_width = strips.clone().map(|strip| strip.legible_width()).fold(0.0, f64::max);
+        let width = legible_width.min(WIDE_STRIP_WIDTH_MAX).ceil().max(area.width);
+
+        let mut y = 0.0;
+        for strip in strips {
+            strip.draw(svg, (0.0, y), width);
+            y += size.height();
+        }
+        [width, y]
+    })
 }
 
-fn draw_strip(svg: &mut SvgBuilder, runs: &[Run], axis: Axis, area: Area) {
-    let scale = axis.scale(Area { height: area.height - STRIP_AXIS_HEIGHT, ..area });
-    let mut bars = BarRenderer::default();
-    for (times, colour, name) in runs {
-        let run = bar_area(scale, scale.area, *times);
-        bars.add(svg, run, Style::fill(*colour));
-        caption_bar(svg, run, Colour::TextOnFill, &[name]);
-    }
-    bars.finish(svg);
-
-    let mut times: Vec<_> = runs.iter().flat_map(|((start, end), ..)| [*start, *end]).collect();
-    times.dedup_by(|next, previous| scale.x(*next) - scale.x(*previous) < 4.0);
-    scale
-        .draw_axis(svg, &times.into_iter().map(|at| (at, format_micros(at.0))).collect::<Vec<_>>());
+fn job_names(job_set: &JobSet) -> Vec<String> {
+    job_set.jobs.iter().map(|job| job.name.clone()).collect()
 }

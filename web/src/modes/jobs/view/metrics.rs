@@ -3,10 +3,10 @@
 use switchyard_api::clock::Duration;
 use switchyard_api::jobs::table::format_micros;
 use switchyard_api::jobs::{Job, JobSet, JobTimes, Schedule};
-use switchyard_view::numbers::format_trimmed;
+use switchyard_view::numbers::{format_mean, format_trimmed};
 use switchyard_view::text::Text;
 
-/// The number of decimals of a result, and of significant digits of a small mean.
+/// The number of decimals of a result.
 const DECIMALS: u32 = 3;
 
 /// A result that each job has, and that has an average.
@@ -63,25 +63,6 @@ impl Metric {
             Self::WeightedTurnaround => schedule.mean_weighted_turnaround(&set.jobs),
             _ => schedule.mean(|times| self.duration(times).unwrap_or_default()),
         };
-        format_significant(mean)
-    }
-}
-
-/// Formats `value` with one more decimal for each zero after its decimal point.
-fn format_significant(value: f64) -> String {
-    /// Enough for a millionth, the shortest time, divided among the most jobs.
-    const ZEROS_MAX: u32 = 8;
-    let zeros = (1..=ZEROS_MAX).take_while(|zeros| value * f64::from(10_u32.pow(*zeros)) < 1.0);
-    format_trimmed(value, DECIMALS + zeros.count() as u32)
-}
-
-#[cfg(test)]
-mod tests {
-    use super::format_significant;
-
-    #[test]
-    fn a_small_mean_keeps_three_digits() {
-        let shown = [0.0, 20.0 / 3.0, 0.000_016, 0.001 / 3.0, 5e-9].map(format_significant);
-        assert_eq!(shown, ["0", "6.667", "0.000016", "0.000333", "0.000000005"]);
+        format_mean(mean)
     }
 }

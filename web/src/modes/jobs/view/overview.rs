@@ -16,7 +16,6 @@ pub(super) fn overview(
     scene: &Scene,
     jobs: &JobTable,
     set: &JobSet,
-    row_indices: &[usize],
     solutions: &[(SchedulingMethod, Option<Solution>)],
     obstacle: Option<String>,
     is_guessed: bool,
@@ -59,7 +58,7 @@ pub(super) fn overview(
                     }
                 </div>
                 if let (Some((_, Some(solution))), None) = (solution, &obstacle) {
-                    { chart::wide_strips(scene, set, row_indices, solution) }
+                    { chart::wide_strips(scene, set, solution) }
                 }
             </div>
             if jobs.open_rule().is_none() {
