@@ -22,7 +22,7 @@ digraph build {
 /// Returns the number of tasks in the graph that are in `state`.
 async fn count_tasks_in_state(page: &Page, state: &str) -> Result<usize> {
     page.evaluate(
-        "return document.querySelectorAll(`.vertex.${arguments[0]}`).length",
+        "return document.querySelectorAll(`.vertex[data-state=${arguments[0]}]`).length",
         vec![json!(state)],
     )
     .await
@@ -68,7 +68,8 @@ async fn a_graph_lights_up_as_its_tasks_start_and_finish() -> Result<()> {
         page.expect_text("inspector", &["fetch", "2 s"]).await?;
         page.press(&[Key::Right, Key::Enter]).await?;
         page.expect_text("inspector", &["compile", "3 s"]).await?;
-        ensure!(count_tasks_in_state(page, "chosen").await? == 1);
+        let selected = "return [...document.querySelectorAll('.vertex[aria-pressed=true]')].map(it => it.dataset.testid)";
+        ensure!(page.evaluate::<Vec<String>>(selected, Vec::new()).await? == ["vertex-compile"]);
         Ok(())
     })
     .await

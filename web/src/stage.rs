@@ -5,7 +5,7 @@
 //! a [`system`] consists of several drawings, with controls between them.
 
 pub mod caption;
-mod accessibility;
+pub mod accessibility;
 pub mod balance_controls;
 mod card;
 mod card_position;

@@ -11,14 +11,13 @@ mod squares;
 use crate::browser;
 use crate::state::{Command, Scene, SelectedItem};
 use crate::widgets::stylesheet::Stylesheet;
-use boxes::Boxes;
 use squares::Squares;
 use std::rc::Rc;
 use switchyard_api::clock::Duration;
-use switchyard_api::ids::{NodeId, TaskId};
-use switchyard_api::view::{TaskStatus, VertexProgress, VertexView};
-use switchyard_view::layout::layers::{GraphItem, LayeredLayout};
+use switchyard_api::view::{VertexProgress, VertexView};
+use switchyard_view::layout::layers::LayeredLayout;
 use switchyard_view::numbers::format_duration;
+use switchyard_view::pictures::{TaskGraph, TileState};
 use switchyard_view::text::{Lang, Text};
 use yew::{Callback, Html, Properties, classes, component, html, use_mut_ref};
 
@@ -33,55 +32,6 @@ pub fn panel(scene: &Scene) -> Html {
     html! { <Graph key="graph" ..scene.clone() /> }
 }
 
-/// The displayed state of a task.
-#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
-pub(super) enum State {
-    /// The task has not arrived, or is waiting for its dependencies.
-    Blocked,
-    /// The task is waiting only for a node.
-    Ready,
-    /// The task is running.
-    Running,
-    /// The task has completed.
-    Done,
-    /// The task was refused admission.
-    Rejected,
-}
-
-impl State {
-    fn from_progress(progress: &VertexProgress) -> Self {
-        let has_no_pending_dependency = progress.free;
-        match progress.status {
-            Some(TaskStatus::Completed) => Self::Done,
-            Some(TaskStatus::Rejected) => Self::Rejected,
-            _ if progress.running => Self::Running,
-            Some(_) if has_no_pending_dependency => Self::Ready,
-            _ => Self::Blocked,
-        }
-    }
-
-    /// Returns the state's CSS class, symbol and label.
-    fn appearance(self) -> (&'static str, &'static str, Text) {
-        match self {
-            Self::Blocked => ("held", "", Text::GraphAwaitingDependencies),
-            Self::Ready => ("ready", "○", Text::GraphReady),
-            Self::Running => ("runs", "▶", Text::GraphRunning),
-            Self::Done => ("done", "✓", Text::GraphDone),
-            Self::Rejected => ("rejected", "✕", Text::StatusRejected),
-        }
-    }
-}
-
-/// The displayed properties of a task that change during a run.
-#[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub(super) struct VertexStatus {
-    pub state: State,
-    /// The task's ID, once it has arrived.
-    pub task: Option<TaskId>,
-    /// The node to which the task is or was assigned.
-    pub node: Option<NodeId>,
-}
-
 /// The structure and layout of the graph, which stay constant during a run.
 pub(super) struct GraphModel {
     pub vertices: Vec<VertexView>,
@@ -92,7 +42,7 @@ pub(super) struct GraphModel {
 }
 
 enum GraphLayout {
-    Boxes(Boxes),
+    Boxes(Rc<LayeredLayout>),
     Squares(Squares),
 }
 
@@ -105,21 +55,16 @@ impl PartialEq for GraphModel {
 
 impl GraphModel {
     fn new(vertices: Vec<VertexView>, narrow: bool) -> Self {
-        let item = |vertex: &VertexView| GraphItem {
-            layer: vertex.level as usize,
-            dependencies: vertex.after.iter().map(|index| *index as usize).collect(),
-        };
-        let items: Vec<GraphItem> = vertices.iter().map(item).collect();
+        let items = TaskGraph::items(&vertices);
         let small = items.len() <= TASKS_MAX && LayeredLayout::slot_count(&items) <= SLOTS_MAX;
         let picture = if small {
-            GraphLayout::Boxes(Boxes::new(&vertices, &items, narrow))
+            GraphLayout::Boxes(Rc::new(boxes::best_layout(&items, narrow)))
         } else {
             GraphLayout::Squares(Squares::new(&vertices, narrow))
         };
-        let work =
-            vertices.iter().filter(|vertex| vertex.critical).map(|vertex| vertex.work.0).sum();
+        let critical_path_work = TaskGraph::critical_path_work(&vertices);
         let levels = vertices.iter().map(|vertex| vertex.level + 1).max().unwrap_or(0);
-        Self { vertices, picture, critical_path_work: Duration(work), levels }
+        Self { vertices, picture, critical_path_work, levels }
     }
 }
 
@@ -142,45 +87,40 @@ pub fn Graph(scene: &Scene) -> Html {
     }
     let Some((.., model)) = &*cache else { return html! {} };
 
-    let status_of = |progress: &VertexProgress| VertexStatus {
-        state: State::from_progress(progress),
-        task: progress.task,
-        node: progress.node,
-    };
-    let marks: Rc<[VertexStatus]> = session.graph_progress().iter().map(status_of).collect();
+    let progress: Rc<[VertexProgress]> = session.graph_progress().into();
     let nodes: Rc<[String]> =
         scene.frame.view.workers.iter().map(|worker| worker.name.clone()).collect();
     let chosen = match scene.ui.selected {
-        SelectedItem::Task(id) => marks.iter().position(|status| status.task == Some(id)),
+        SelectedItem::Task(id) => progress.iter().position(|progress| progress.task == Some(id)),
         _ => None,
     };
 
     html! {
         <div class="graph" data-testid="graph">
             <Stylesheet text={include_str!("graph/style.css")} />
-            <p class="graph-says" data-testid="graph-says">{ summary(scene, model, &marks) }</p>
-            <Picture model={model.clone()} {marks} {nodes} {chosen} lang={scene.ui.lang} emit={scene.emit.clone()} />
+            <p class="graph-says" data-testid="graph-says">{ summary(scene, model, &progress) }</p>
+            <Picture model={model.clone()} {progress} {nodes} {chosen} lang={scene.ui.lang} emit={scene.emit.clone()} />
         </div>
     }
 }
 
 /// Renders the task and level counts, the count for each state and the length of the critical path.
-fn summary(scene: &Scene, model: &GraphModel, statuses: &[VertexStatus]) -> Html {
+fn summary(scene: &Scene, model: &GraphModel, progress: &[VertexProgress]) -> Html {
     let counter = |number: String, text: Text| html! { <span><b>{ number }</b>{ " " }{ scene.translate(text) }</span> };
-    let state = |state: State| {
-        let (class, sign, text) = state.appearance();
-        let count = statuses.iter().filter(|status| status.state == state).count();
+    let count = |state: TileState| {
+        progress.iter().filter(|progress| TileState::from_progress(progress) == state).count()
+    };
+    let state = |state: TileState| {
         html! {
-            <span><i class={classes!("graph-look", class)} aria-hidden="true">{ sign }</i><b>{ count }</b>{ " " }{ scene.translate(text) }</span>
+            <span><i class={classes!("graph-look", state_class(state))} aria-hidden="true">{ state.mark() }</i><b>{ count(state) }</b>{ " " }{ scene.translate(state.text()) }</span>
         }
     };
-    let has_rejected = statuses.iter().any(|status| status.state == State::Rejected);
     html! {
         <>
-            { counter(statuses.len().to_string(), Text::GraphTasks) }
+            { counter(progress.len().to_string(), Text::GraphTasks) }
             { counter(model.levels.to_string(), Text::GraphLevels) }
-            { for [State::Blocked, State::Ready, State::Running, State::Done].map(state) }
-            if has_rejected { { state(State::Rejected) } }
+            { for [TileState::NotReady, TileState::Ready, TileState::Running, TileState::Done].map(state) }
+            if count(TileState::Rejected) > 0 { { state(TileState::Rejected) } }
             <span><i class="graph-look critical" aria-hidden="true"></i>{ scene.translate_with(Text::GraphCritical, &[&format_duration(model.critical_path_work)]) }</span>
         </>
     }
@@ -190,8 +130,8 @@ fn summary(scene: &Scene, model: &GraphModel, statuses: &[VertexStatus]) -> Html
 #[derive(Clone, PartialEq, Properties)]
 pub(super) struct Props {
     pub model: Rc<GraphModel>,
-    /// The status of each task, by vertex index.
-    pub marks: Rc<[VertexStatus]>,
+    /// The progress of each task, by vertex index.
+    pub progress: Rc<[VertexProgress]>,
     /// Names of nodes, by their ids.
     pub nodes: Rc<[String]>,
     /// Vertex index of the selected task.
@@ -203,35 +143,28 @@ pub(super) struct Props {
 impl Props {
     /// Selects the task at vertex `index`, if it has arrived.
     fn on_select(&self, index: usize) {
-        if let Some(task) = self.marks.get(index).and_then(|status| status.task) {
+        if let Some(task) = self.progress.get(index).and_then(|progress| progress.task) {
             self.emit.emit(Command::Select(SelectedItem::Task(task)));
         }
     }
 
-    /// Returns the screen reader label of the task at vertex `index`.
-    fn label(&self, index: usize) -> String {
-        let name = &self.model.vertices[index].name;
-        let status = &self.marks[index];
-        let (_, _, state_label) = status.state.appearance();
-        let state = self.lang.translate(state_label);
-        match self.node_name(status) {
-            Some(node) => self.lang.translate_with(Text::GraphLabelWithNode, &[name, state, node]),
-            None => self.lang.translate_with(Text::GraphLabel, &[name, state]),
-        }
+    fn state(&self, index: usize) -> TileState {
+        TileState::from_progress(&self.progress[index])
     }
 
-    fn node_name(&self, status: &VertexStatus) -> Option<&str> {
-        if status.state == State::Blocked {
+    /// Returns the name of the node to which the task at vertex `index` is or was assigned.
+    fn node_name(&self, index: usize) -> Option<&str> {
+        if self.state(index) == TileState::NotReady {
             return None;
         }
-        self.nodes.get(status.node?.index()).map(String::as_str)
+        self.nodes.get(self.progress[index].node?.index()).map(String::as_str)
     }
 }
 
 #[component]
 fn Picture(props: &Props) -> Html {
     match &props.model.picture {
-        GraphLayout::Boxes(boxes) => boxes.draw(props),
+        GraphLayout::Boxes(layout) => boxes::boxes(props, layout),
         GraphLayout::Squares(squares) => squares.draw(props),
     }
 }
@@ -241,54 +174,13 @@ fn available_size(narrow: bool) -> (u32, u32) {
     if narrow { (366, 520) } else { (1_010, 182) }
 }
 
-/// Shortens `name` to `max_chars` characters by eliding the middle, since the end of a name is as
-/// informative as its start.
-fn truncate_middle(name: &str, max_chars: usize) -> String {
-    let count = name.chars().count();
-    if count <= max_chars {
-        return name.to_owned();
-    }
-    let head = (max_chars - 1).div_ceil(2);
-    let tail = (max_chars - 1) / 2;
-    name.chars().take(head).chain(['…']).chain(name.chars().skip(count - tail)).collect()
-}
-
-#[cfg(test)]
-mod tests {
-    use super::*;
-
-    #[test]
-    fn long_names_keep_their_beginning_and_their_end() {
-        assert_eq!(truncate_middle("blastall_ID000002", 9), "blas…0002");
-        assert_eq!(truncate_middle("fetch", 9), "fetch");
-        assert_eq!(truncate_middle("任务任务任务任务一二", 9), "任务任务…任务一二");
-    }
-
-    #[test]
-    fn state_is_derived_from_task_progress() {
-        let ready = VertexProgress {
-            free: true,
-            status: Some(TaskStatus::Waiting),
-            ..VertexProgress::default()
-        };
-        assert_eq!(State::from_progress(&ready), State::Ready);
-        assert_eq!(
-            State::from_progress(&VertexProgress { status: None, ..ready }),
-            State::Blocked,
-            "it has not arrived"
-        );
-        assert_eq!(State::from_progress(&VertexProgress { free: false, ..ready }), State::Blocked);
-        assert_eq!(
-            State::from_progress(&VertexProgress { running: true, ..ready }),
-            State::Running
-        );
-        assert_eq!(
-            State::from_progress(&VertexProgress { status: Some(TaskStatus::Completed), ..ready }),
-            State::Done
-        );
-        assert_eq!(
-            State::from_progress(&VertexProgress { status: Some(TaskStatus::Rejected), ..ready }),
-            State::Rejected
-        );
+/// Returns the CSS class of a task in `state`.
+fn state_class(state: TileState) -> &'static str {
+    match state {
+        TileState::NotReady => "held",
+        TileState::Ready => "ready",
+        TileState::Running => "runs",
+        TileState::Done => "done",
+        TileState::Rejected => "rejected",
     }
 }

@@ -100,7 +100,7 @@ fn collect_buttons<'a>(
 }
 
 /// Appends the text inside `button` to its accessible name, which must contain it for speech input.
-fn append_visible_text(button: &mut Element) {
+pub fn append_visible_text(button: &mut Element) {
     let text = visible_text(&mut button.children);
     if let Some((_, label)) = button.attributes.iter_mut().find(|(name, _)| *name == "aria-label") {
         *label = format!("{label} {text}").trim().to_owned();

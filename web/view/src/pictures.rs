@@ -51,6 +51,7 @@ pub use cluster::geometry::{
 pub use cluster::{draw_logs, is_reply, logs_height, recorded, state as cluster_state};
 pub use comparison::{Comparison, draw_raced};
 pub use contrast::Contrast;
+pub use job::{GraphColours, TaskGraph, TileState};
 pub use knob::{Knob, KnobChoice};
 pub use logs::captions::describe as describe_logs;
 pub use outcome::{FinalMetrics, MetricChange};

@@ -2,12 +2,13 @@
 //! the graph). Above `SQUARES_MAX` tasks, a square represents several tasks of a level and shows a
 //! running one, or else the least advanced.
 
-use super::{Props, State, VertexStatus, available_size};
+use super::{Props, available_size, state_class};
 use crate::state::{Command, SelectedItem};
 use std::collections::BTreeMap;
 use std::ops::Range;
 use switchyard_api::order::Sort as _;
-use switchyard_api::view::VertexView;
+use switchyard_api::view::{VertexProgress, VertexView};
+use switchyard_view::pictures::TileState;
 use switchyard_view::text::Text;
 use wasm_bindgen::JsCast;
 use web_sys::Element;
@@ -106,7 +107,7 @@ impl Squares {
                     f64::from(event.client_y()) - bounds.top(),
                 );
                 if let super::GraphLayout::Squares(squares) = &props.model.picture
-                    && let Some(index) = squares.vertex_at(at, &props.marks)
+                    && let Some(index) = squares.vertex_at(at, &props.progress)
                 {
                     props.on_select(index);
                 }
@@ -119,7 +120,7 @@ impl Squares {
                 <svg width={self.width.to_string()} height={self.height.to_string()} role="img" {onclick}
                     aria-label={props.lang.translate(Text::GraphSquares)} data-testid="graph-squares">
                     { for self.paths(props).into_iter().map(|((state, class), data)| html! {
-                        <path class={classes!("squares", state.appearance().0, format!("c-{class}"))} d={data} />
+                        <path class={classes!("squares", state_class(state), format!("c-{class}"))} d={data} />
                     }) }
                     if let Some(cell) = selected_cell {
                         <rect class="squares-ring" x={(cell.x - 1).to_string()} y={(cell.y - 1).to_string()} rx="2"
@@ -132,12 +133,12 @@ impl Squares {
     }
 
     /// Returns the SVG path data of the squares, with one path per combination of state and task
-    /// class colour. `props.marks` holds the status of each vertex.
-    fn paths(&self, props: &Props) -> BTreeMap<(State, u16), String> {
-        let mut paths: BTreeMap<(State, u16), String> = BTreeMap::new();
+    /// class colour.
+    fn paths(&self, props: &Props) -> BTreeMap<(TileState, u16), String> {
+        let mut paths: BTreeMap<(TileState, u16), String> = BTreeMap::new();
         for cell in &self.cells {
-            let index = self.shown_task(cell, &props.marks);
-            let style = (props.marks[index].state, props.model.vertices[index].class.0 % 8);
+            let index = self.shown_task(cell, &props.progress);
+            let style = (props.state(index), props.model.vertices[index].class.0 % 8);
             let side = self.side;
             paths
                 .entry(style)
@@ -148,20 +149,19 @@ impl Squares {
     }
 
     /// Returns the vertex that `cell` displays: a running task, or else the least advanced.
-    fn shown_task(&self, cell: &Cell, statuses: &[VertexStatus]) -> usize {
+    fn shown_task(&self, cell: &Cell, progress: &[VertexProgress]) -> usize {
         let vertices = &self.order[cell.range.clone()];
-        let running = vertices.iter().find(|index| statuses[**index].state == State::Running);
-        *running
-            .or_else(|| vertices.iter().min_by_key(|index| statuses[**index].state))
-            .unwrap_or(&0)
+        let state = |index: &usize| TileState::from_progress(&progress[*index]);
+        let running = vertices.iter().copied().find(|index| state(index) == TileState::Running);
+        running.or_else(|| vertices.iter().copied().min_by_key(state)).unwrap_or(0)
     }
 
     /// Returns the vertex displayed by the square at the given point.
-    fn vertex_at(&self, (x, y): (f64, f64), statuses: &[VertexStatus]) -> Option<usize> {
+    fn vertex_at(&self, (x, y): (f64, f64), progress: &[VertexProgress]) -> Option<usize> {
         let within =
             |at: f64, from: u32| at >= f64::from(from) && at < f64::from(from + self.side + GAP);
         let cell = self.cells.iter().find(|cell| within(x, cell.x) && within(y, cell.y))?;
-        Some(self.shown_task(cell, statuses))
+        Some(self.shown_task(cell, progress))
     }
 
     fn cell_of(&self, vertex: usize) -> Option<&Cell> {
@@ -173,12 +173,12 @@ impl Squares {
 /// Lists the running tasks as buttons, for keyboard and screen reader users.
 fn running(props: &Props) -> Html {
     let running_tasks =
-        || props.marks.iter().enumerate().filter(|(_, status)| status.state == State::Running);
+        || (0..props.progress.len()).filter(|index| props.state(*index) == TileState::Running);
     let omitted = running_tasks().count().saturating_sub(NAMED_MAX);
-    let button = |(index, status): (usize, &VertexStatus)| {
-        let task = status.task?;
+    let button = |index: usize| {
+        let task = props.progress[index].task?;
         let onclick = props.emit.reform(move |_| Command::Select(SelectedItem::Task(task)));
-        let node = props.node_name(status).unwrap_or_default().to_owned();
+        let node = props.node_name(index).unwrap_or_default().to_owned();
         let name = props.model.vertices[index].name.clone();
         Some(
             html! { <li key={index}><button {onclick} class="pod">{ name }<small>{ node }</small></button></li> },
@@ -197,6 +197,7 @@ mod tests {
     use super::*;
     use switchyard_api::clock::Duration;
     use switchyard_api::ids::ClassId;
+    use switchyard_api::view::TaskStatus;
 
     fn vertices(levels: &[u32]) -> Vec<VertexView> {
         let vertex = |level: &u32| VertexView {
@@ -210,10 +211,6 @@ mod tests {
         levels.iter().map(vertex).collect()
     }
 
-    fn vertex_statuses(states: &[State]) -> Vec<VertexStatus> {
-        states.iter().map(|state| VertexStatus { state: *state, task: None, node: None }).collect()
-    }
-
     #[test]
     fn levels_are_separated_and_hit_testing_finds_each_square() {
         let squares = Squares::new(&vertices(&[1, 0, 1, 2]), false);
@@ -222,10 +219,10 @@ mod tests {
         let at = |cell: usize| {
             (f64::from(squares.cells[cell].x) + 1.0, f64::from(squares.cells[cell].y) + 1.0)
         };
-        let statuses = vertex_statuses(&[State::Blocked; 4]);
-        let found: Vec<_> = (0..4).map(|cell| squares.vertex_at(at(cell), &statuses)).collect();
+        let progress = [VertexProgress::default(); 4];
+        let found: Vec<_> = (0..4).map(|cell| squares.vertex_at(at(cell), &progress)).collect();
         assert_eq!(found, [Some(1), Some(0), Some(2), Some(3)]);
-        assert_eq!(squares.vertex_at((0.0, 0.0), &statuses), None);
+        assert_eq!(squares.vertex_at((0.0, 0.0), &progress), None);
         assert!(squares.cells[1].x == squares.cells[2].x);
         assert!(squares.cells[3].x > squares.cells[2].x + squares.side + GAP);
     }
@@ -235,12 +232,14 @@ mod tests {
         let many = Squares::new(&vertices(&[0; 12_000]), false);
         assert!(many.cells.len() <= SQUARES_MAX);
         assert_eq!(many.cells.iter().map(|cell| cell.range.len()).sum::<usize>(), 12_000);
-        let mut states = [State::Done; 12_000];
-        assert_eq!(many.shown_task(&many.cells[0], &vertex_statuses(&states)), 0);
-        states[1] = State::Blocked;
-        assert_eq!(many.shown_task(&many.cells[0], &vertex_statuses(&states)), 1);
-        states[2] = State::Running;
-        assert_eq!(many.shown_task(&many.cells[0], &vertex_statuses(&states)), 2);
+        let held = VertexProgress::default();
+        let done = VertexProgress { status: Some(TaskStatus::Completed), ..held };
+        let mut progress = vec![done; 12_000];
+        assert_eq!(many.shown_task(&many.cells[0], &progress), 0);
+        progress[1] = held;
+        assert_eq!(many.shown_task(&many.cells[0], &progress), 1);
+        progress[2] = VertexProgress { running: true, ..held };
+        assert_eq!(many.shown_task(&many.cells[0], &progress), 2);
         let deep: Vec<u32> = (0..9_000).collect();
         assert!(Squares::new(&vertices(&deep), false).cells.len() <= 9_000);
         assert!(Squares::new(&[], false).cells.is_empty());

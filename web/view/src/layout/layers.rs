@@ -9,7 +9,7 @@ use std::collections::BTreeMap;
 use switchyard_api::order::Sort as _;
 
 /// The margin around the whole graph.
-const MARGIN: u32 = 8;
+pub const MARGIN: u32 = 8;
 
 /// The height of an edge label.
 const LABEL_HEIGHT: u32 = 12;
@@ -157,6 +157,11 @@ impl LayeredLayout {
     /// Returns the top left corner of the box of `item`.
     pub fn position(&self, item: usize) -> Option<Position> {
         self.positions.get(item).copied()
+    }
+
+    /// Returns the width and height of a box.
+    pub fn box_size(&self) -> (u32, u32) {
+        self.sizes.cell
     }
 
     /// Returns the edges between boxes.

@@ -3,6 +3,7 @@
 
 mod model;
 mod tile;
+mod task_graph;
 mod graph;
 mod stages;
 mod independent_tasks;
@@ -12,6 +13,9 @@ mod captions;
 mod knob;
 #[cfg(test)]
 mod tests;
+
+pub use task_graph::{GraphColours, TaskGraph};
+pub use tile::TileState;
 
 use super::comparison::RunPair;
 use super::metric_reader::{Metric, MetricReader};
@@ -47,7 +51,7 @@ fn draw_run(svg: &mut SvgBuilder, canvas: &Canvas, chart: &Chart, other: Option<
     let model = &chart.model;
     let area = canvas.area;
     let structure_share = match model.structure {
-        JobStructure::Graph(_) => 0.52,
+        JobStructure::Graph(..) => 0.52,
         JobStructure::Stages(_) if canvas.is_narrow() => 0.2,
         _ => 0.3,
     };
@@ -72,7 +76,9 @@ fn draw_main_part(svg: &mut SvgBuilder, canvas: &Canvas) -> f64 {
 
 fn draw_structure(svg: &mut SvgBuilder, model: &JobModel, area: Area) {
     match &model.structure {
-        JobStructure::Graph(vertices) => graph::draw(svg, model, vertices, area),
+        JobStructure::Graph(vertices, progress) => {
+            graph::draw(svg, model, vertices, progress, area)
+        }
         JobStructure::Stages(batch) => stages::draw(svg, model, batch, area),
         JobStructure::Independent => independent_tasks::draw(svg, model, area),
     }

@@ -1,6 +1,7 @@
 //! The caption and the description of a job.
 
 use super::model::{JobModel, JobStructure, Straggler};
+use super::task_graph::TaskGraph;
 use super::tile::TileState;
 use crate::frame::Frame;
 use crate::numbers::{format_percent, format_trimmed};
@@ -56,21 +57,18 @@ pub fn describe(frame: &Frame, lang: Lang) -> Vec<String> {
 
     let mut sentences = vec![summary, detail];
     match &model.structure {
-        JobStructure::Graph(vertices) => {
-            let path = vertices.iter().filter(|(vertex, _)| vertex.critical).take(SENTENCES_MAX);
+        JobStructure::Graph(vertices, progress) => {
+            let path = vertices
+                .iter()
+                .zip(progress)
+                .filter(|(vertex, _)| vertex.critical)
+                .take(SENTENCES_MAX);
             sentences.push(lang.translate_with(
                 Text::JobCriticalPathSentence,
-                &[&duration_label(JobModel::critical_path_work(vertices))],
+                &[&duration_label(TaskGraph::critical_path_work(vertices))],
             ));
             sentences.extend(path.map(|(vertex, progress)| {
-                // Each task is drawn as a tile. `free` means that its dependencies are met.
-                line(
-                    &vertex.name,
-                    lang.translate(
-                        TileState::from_status(progress.status, progress.running, progress.free)
-                            .text(),
-                    ),
-                )
+                line(&vertex.name, lang.translate(TileState::from_progress(progress).text()))
             }));
         }
         JobStructure::Stages(batch) => sentences.extend(

@@ -227,7 +227,7 @@ fn draw_notes(svg: &mut SvgBuilder, model: &JobModel, area: Area) -> f64 {
             ),
             lang.translate_with(Text::JobWasted, &[&seconds_label(batch.wasted)]),
         ],
-        JobStructure::Graph(_) => [Text::JobLegendCritical, Text::JobLegendFetch]
+        JobStructure::Graph(..) => [Text::JobLegendCritical, Text::JobLegendFetch]
             .map(|text| lang.translate(text).to_owned()),
         JobStructure::Independent => [
             lang.translate_with(

@@ -15,10 +15,9 @@ const VERTICES_MAX: usize = 1_000;
 const NODES_MAX: usize = 256;
 const STRAGGLERS_MAX: usize = 8;
 
-pub type Vertex = (VertexView, VertexProgress);
-
 pub enum JobStructure<'a> {
-    Graph(Vec<Vertex>),
+    /// The tasks of a dependency graph, and the progress of each.
+    Graph(Vec<VertexView>, Vec<VertexProgress>),
     Stages(&'a BatchView),
     /// Independent tasks.
     Independent,
@@ -64,9 +63,9 @@ impl<'a> JobModel<'a> {
         let tasks = listed_tasks(session.model(), VERTICES_MAX).unwrap_or_default();
         let structure = match view.metrics.batch.as_deref() {
             Some(batch) => JobStructure::Stages(batch),
-            None if session.has_graph() && !tasks.is_empty() => JobStructure::Graph(
-                session.graph().into_iter().zip(frame.world().graph_progress()).collect(),
-            ),
+            None if session.has_graph() && !tasks.is_empty() => {
+                JobStructure::Graph(session.graph(), frame.world().graph_progress())
+            }
             None => JobStructure::Independent,
         };
 
@@ -109,13 +108,8 @@ impl<'a> JobModel<'a> {
     }
 
     pub fn vertex(&self, task: TaskId) -> Option<&VertexView> {
-        let JobStructure::Graph(vertices) = &self.structure else { return None };
-        vertices.iter().find(|(_, progress)| progress.task == Some(task)).map(|(vertex, _)| vertex)
-    }
-
-    /// Returns the total work on the graph's critical path.
-    pub fn critical_path_work(vertices: &[Vertex]) -> Duration {
-        vertices.iter().filter(|(vertex, _)| vertex.critical).map(|(vertex, _)| vertex.work).sum()
+        let JobStructure::Graph(vertices, progress) = &self.structure else { return None };
+        vertices.get(progress.iter().position(|progress| progress.task == Some(task))?)
     }
 
     /// Returns the numbers of idle and of available processors, as strings.

@@ -4,22 +4,35 @@
 use crate::drawing::{draw_label, heading_style, small_style, text_width};
 use crate::text::Text;
 use switchyard_api::ids::ClassId;
-use switchyard_api::view::TaskStatus;
+use switchyard_api::view::{TaskStatus, VertexProgress};
 use switchyard_diagram::svg::{Area, Colour, Style, SvgBuilder, TextStyle};
 
-/// The progress state of a task.
-#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+/// The progress state of a task, from the least to the most advanced.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
 pub enum TileState {
     /// The task has not arrived, or is waiting for its dependencies.
     NotReady,
+    /// The task is waiting only for a node.
     Ready,
+    /// The task is running.
     Running,
+    /// The task has completed.
     Done,
+    /// The task was refused admission.
     Rejected,
 }
 
 impl TileState {
-    pub fn from_status(status: Option<TaskStatus>, is_running: bool, is_unblocked: bool) -> Self {
+    /// Returns the state of a task in a graph.
+    pub fn from_progress(progress: &VertexProgress) -> Self {
+        Self::from_status(progress.status, progress.running, progress.free)
+    }
+
+    pub(super) fn from_status(
+        status: Option<TaskStatus>,
+        is_running: bool,
+        is_unblocked: bool,
+    ) -> Self {
         match status {
             Some(TaskStatus::Completed) => Self::Done,
             Some(TaskStatus::Rejected) => Self::Rejected,
@@ -29,18 +42,28 @@ impl TileState {
         }
     }
 
+    /// Returns the name of the state.
     pub fn text(self) -> Text {
         match self {
             Self::NotReady => Text::GraphAwaitingDependencies,
             Self::Ready => Text::GraphReady,
             Self::Running => Text::GraphRunning,
             Self::Done => Text::GraphDone,
-            Self::Rejected => Text::JobFailed,
+            Self::Rejected => Text::StatusRejected,
+        }
+    }
+
+    /// Returns the sign before the name of a task that has ended, and otherwise an empty string.
+    pub fn mark(self) -> &'static str {
+        match self {
+            Self::NotReady | Self::Ready | Self::Running => "",
+            Self::Done => "✓",
+            Self::Rejected => "✕",
         }
     }
 
     /// Draws the tile and returns the colour for text on it.
-    pub fn draw(self, svg: &mut SvgBuilder, area: Area, colour: Colour) -> Colour {
+    pub(super) fn draw(self, svg: &mut SvgBuilder, area: Area, colour: Colour) -> Colour {
         let radius = (area.width.min(area.height) / 5.0).min(6.0);
         let style = match self {
             Self::NotReady | Self::Rejected => {
@@ -83,4 +106,46 @@ pub fn draw_title(
         );
     }
     area.split_top(20.0, 0.0).1
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn state_is_derived_from_task_progress() {
+        let ready = VertexProgress {
+            free: true,
+            status: Some(TaskStatus::Waiting),
+            ..VertexProgress::default()
+        };
+        assert_eq!(TileState::from_progress(&ready), TileState::Ready);
+        assert_eq!(
+            TileState::from_progress(&VertexProgress { status: None, ..ready }),
+            TileState::NotReady,
+            "it has not arrived"
+        );
+        assert_eq!(
+            TileState::from_progress(&VertexProgress { free: false, ..ready }),
+            TileState::NotReady
+        );
+        assert_eq!(
+            TileState::from_progress(&VertexProgress { running: true, ..ready }),
+            TileState::Running
+        );
+        assert_eq!(
+            TileState::from_progress(&VertexProgress {
+                status: Some(TaskStatus::Completed),
+                ..ready
+            }),
+            TileState::Done
+        );
+        assert_eq!(
+            TileState::from_progress(&VertexProgress {
+                status: Some(TaskStatus::Rejected),
+                ..ready
+            }),
+            TileState::Rejected
+        );
+    }
 }
