@@ -103,8 +103,8 @@ impl Strip<'_> {
         self.bars.iter().filter(|bar| bar.start < self.now)
     }
 
-    /// Draws `name` across a bar, or else along it. A bar that is too thin for both has only its
-    /// colour.
+    /// Draws `name` across a bar if it fits, and otherwise along its longer side, shortened if
+    /// necessary. A bar that is too thin for that has only its colour.
     fn draw_name(&self, svg: &mut SvgBuilder, bar: Area, name: &str) {
         if bar.width <= NAME_PADDING {
             return;
@@ -118,14 +118,21 @@ impl Strip<'_> {
             }
         }
 
-        if bar.width >= SMALL_NAME_SIZE {
-            let style = TextStyle::new(SMALL_NAME_SIZE, Colour::TextOnFill).centred();
-            let turn = format!("rotate(-90 {} {})", svg_number(x), svg_number(y));
-            let name = Font::plain(SMALL_NAME_SIZE).truncate(name, bar.height - NAME_PADDING);
-            svg.with_parent(Element::new("g").with("transform", turn), |svg| {
-                svg.text(x, y + 0.35 * SMALL_NAME_SIZE, style, &name)
-            });
+        if bar.width < SMALL_NAME_SIZE {
+            return;
         }
+        let style = TextStyle::new(SMALL_NAME_SIZE, Colour::TextOnFill).centred();
+        let baseline = y + 0.35 * SMALL_NAME_SIZE;
+        let length = bar.width.max(bar.height) - NAME_PADDING;
+        let name = Font::plain(SMALL_NAME_SIZE).truncate(name, length);
+        if bar.width >= bar.height {
+            return svg.text(x, baseline, style, &name);
+        }
+
+        let turn = format!("rotate(-90 {} {})", svg_number(x), svg_number(y));
+        svg.with_parent(Element::new("g").with("transform", turn), |svg| {
+            svg.text(x, baseline, style, &name)
+        });
     }
 
     /// Labels the beginning and the end of each bar. A time that would touch the one before goes

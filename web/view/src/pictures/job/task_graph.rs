@@ -106,7 +106,9 @@ impl TaskGraph<'_> {
         }
 
         let padding = f64::from(height - Self::TWO_LINE_HEIGHT) / 2.0;
-        let (above, below) = area.inset(0.0, padding).split_top(17.0, 0.0);
+        // The lines are raised by a pixel, so that descenders stay inside the lowest box.
+        let lines = Area { y: padding - 1.0, ..area.inset(0.0, padding) };
+        let (above, below) = lines.split_top(17.0, 0.0);
         caption_bar(svg, above, colour, &[marked, &name]);
 
         let font = Font::plain(12.0);
