@@ -108,7 +108,11 @@ impl BackgroundWorker {
         worker.send_job(job).map(|()| worker)
     }
 
-    fn new(callback: &Callback<WorkerMessage>) -> Result<Self, String> {
+    /// Starts a worker without a job, and forwards its messages to `callback`.
+    ///
+    /// # Errors
+    /// Returns an error with the browser's message if the worker cannot be started.
+    pub fn new(callback: &Callback<WorkerMessage>) -> Result<Self, String> {
         let message_callback = callback.clone();
         let error_callback = callback.clone();
         let on_message = move |data: JsValue| match data.as_string().map(|text| from_text(&text)) {
@@ -168,18 +172,12 @@ impl BackgroundWorker {
         )
     }
 
-    /// Sends `job` about a student's Raft to the worker in `slot`, starting a worker if the slot is
-    /// empty.
+    /// Sends `job` about a student's Raft to the worker.
     ///
     /// # Errors
-    /// Returns an error with the browser's message if the worker cannot be started or the request
-    /// cannot be sent.
-    pub fn ask_about_raft(
-        slot: &mut Option<Self>,
-        job: RaftJob,
-        callback: &Callback<WorkerMessage>,
-    ) -> Result<(), String> {
-        Self::in_slot(slot, callback)?.request(&WorkerRequest::Raft(job), [])
+    /// Returns an error with the browser's message if the request cannot be sent.
+    pub fn ask_about_raft(&self, job: RaftJob) -> Result<(), String> {
+        self.request(&WorkerRequest::Raft(job), [])
     }
 
     fn in_slot<'a>(

@@ -15,6 +15,7 @@ pub(super) fn read() -> Device {
         prefers_reduced_motion: browser::prefers_reduced_motion(),
         prefers_dark: browser::prefers_dark(),
         is_narrow: browser::is_narrow(),
+        has_two_columns: browser::has_two_columns(),
         is_wide: browser::is_wide(),
         uses_drawer_layout: browser::uses_drawer_layout(),
         worker_count: if has_worker { switchyard_browser::core_count() } else { 0 },

@@ -1,7 +1,7 @@
 //! Performs the effects that only the playground has: workers, files and saved runs.
 
 use super::{App, Msg};
-use crate::background::{self, BackgroundWorker, WorkerJob, WorkerMessage};
+use crate::background::{self, BackgroundWorker, WorkerMessage};
 use crate::browser::{self, save};
 use crate::page::{Answer, Job, WorkerId};
 use crate::shell::files;
@@ -27,11 +27,8 @@ impl Jobs {
     /// Performs `job`. Its results go to `root`, with messages in `lang`.
     pub fn perform(&mut self, job: Job, lang: Lang, root: &Scope<App>) {
         match job {
-            Job::Work(worker, job) => {
-                if let Err(error) = self.send(worker, &job, root) {
-                    root.send_message(Answer::Worker(worker, WorkerMessage::Failed(error)));
-                }
-            }
+            Job::Work(id, job) => self.send(id, root, |worker| worker.send_job(&job)),
+            Job::AskAboutRaft(id, job) => self.send(id, root, |worker| worker.ask_about_raft(*job)),
             Job::StopWorker(worker) => self.workers.retain(|(id, _)| *id != worker),
             Job::Fullscreen(is_on) => self.set_fullscreen(is_on, root),
 
@@ -61,13 +58,24 @@ impl Jobs {
         }
     }
 
-    fn send(&mut self, id: WorkerId, job: &WorkerJob, root: &Scope<App>) -> Result<(), String> {
-        if let Some((_, worker)) = self.workers.iter().find(|(other, _)| *other == id) {
-            return worker.send_job(job);
+    /// Calls `post` with the worker `id`, which is started if it is new. A failure is its answer.
+    fn send(
+        &mut self,
+        id: WorkerId,
+        root: &Scope<App>,
+        post: impl FnOnce(&BackgroundWorker) -> Result<(), String>,
+    ) {
+        let result = match self.workers.iter().find(|(other, _)| *other == id) {
+            Some((_, worker)) => post(worker),
+            None => {
+                let on_message = root.callback(move |message| Answer::Worker(id, message));
+                BackgroundWorker::new(&on_message)
+                    .and_then(|worker| post(&worker).map(|()| self.workers.push((id, worker))))
+            }
+        };
+        if let Err(error) = result {
+            root.send_message(Answer::Worker(id, WorkerMessage::Failed(error)));
         }
-        let on_message = root.callback(move |message| Answer::Worker(id, message));
-        self.workers.push((id, BackgroundWorker::start(job, &on_message)?));
-        Ok(())
     }
 
     fn set_fullscreen(&mut self, is_on: bool, root: &Scope<App>) {

@@ -30,6 +30,7 @@ pub(super) fn listeners(cx: &Context<App>, address: &Address) -> Vec<EventListen
     let mut listeners = vec![
         EventListener::new(&window, "hashchange", move |_| frontend.announce_address(&link)),
         listen(&document, "keydown", read_shortcut),
+        column_listener(cx, &window),
         listen(&document, "visibilitychange", |_| {
             Some(Msg::Event(Event::TabHidden(browser::document()?.hidden())))
         }),
@@ -57,6 +58,17 @@ pub(super) fn listeners(cx: &Context<App>, address: &Address) -> Vec<EventListen
         }
     }
     listeners
+}
+
+/// Reports when the window gains or loses its second column. Pictures watch their own size.
+fn column_listener(cx: &Context<App>, window: &EventTarget) -> EventListener {
+    let (link, mut had_two_columns) = (cx.link().clone(), browser::has_two_columns());
+    EventListener::new(window, "resize", move |_| {
+        if browser::has_two_columns() != had_two_columns {
+            had_two_columns = !had_two_columns;
+            link.send_message(Msg::Event(Event::Resized));
+        }
+    })
 }
 
 fn read_shortcut(event: &web_sys::Event) -> Option<Msg> {

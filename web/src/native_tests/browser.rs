@@ -20,6 +20,7 @@ use std::rc::Rc;
 use switchyard_api::scenario::Scenario;
 use switchyard_view::actions::find_action;
 use switchyard_view::library;
+use switchyard_view::worker::raft::RaftJob;
 
 const SITE: &str = "https://example.org/";
 /// The time between two animation frames, in milliseconds.
@@ -54,6 +55,8 @@ pub struct Tab {
     pub position: usize,
     /// The workers that run, each with its last job.
     pub workers: Vec<(WorkerId, Box<WorkerJob>)>,
+    /// The workers of a student's Raft, each with the jobs that it has yet to answer.
+    pub raft_workers: Vec<(WorkerId, VecDeque<RaftJob>)>,
     pub posts: Vec<HostMessage>,
     pub clipboard: String,
     /// The names and contents of the downloaded files.
@@ -259,6 +262,7 @@ impl Browser {
             history,
             position,
             workers: Vec::new(),
+            raft_workers: Vec::new(),
             posts: Vec::new(),
             clipboard: String::new(),
             downloads: Vec::new(),
@@ -295,6 +299,7 @@ impl Browser {
             prefers_reduced_motion: self.profile.prefers_reduced_motion,
             prefers_dark: false,
             is_narrow: false,
+            has_two_columns: true,
             is_wide: true,
             uses_drawer_layout: false,
             worker_count: 2,
@@ -356,9 +361,11 @@ impl Browser {
                 tab.answer_with(Command::ShowToast(on_success));
             }
             Effect::Fetch(url) => {
-                // The page fetches only stories.
-                let folder = concat!(env!("CARGO_MANIFEST_DIR"), "/../static/stories/");
-                let path = url.replace(&format!("{SITE}stories/"), folder);
+                let stories = concat!(env!("CARGO_MANIFEST_DIR"), "/../static/stories/");
+                let own_raft = concat!(env!("CARGO_MANIFEST_DIR"), "/../static/own-raft/");
+                let path = url
+                    .replace(&format!("{SITE}stories/"), stories)
+                    .replace(&format!("{SITE}own-raft/"), own_raft);
                 let text = std::fs::read_to_string(path).map_err(|error| error.to_string());
                 tab.answer(Answer::Fetched(url, text));
             }
@@ -403,7 +410,16 @@ impl Browser {
                 tab.workers.retain(|(other, _)| *other != worker);
                 tab.workers.push((worker, job));
             }
-            Job::StopWorker(worker) => tab.workers.retain(|(other, _)| *other != worker),
+            Job::AskAboutRaft(worker, job) => {
+                match tab.raft_workers.iter_mut().find(|(other, _)| *other == worker) {
+                    Some((_, jobs)) => jobs.push_back(*job),
+                    None => tab.raft_workers.push((worker, VecDeque::from([*job]))),
+                }
+            }
+            Job::StopWorker(worker) => {
+                tab.workers.retain(|(other, _)| *other != worker);
+                tab.raft_workers.retain(|(other, _)| *other != worker);
+            }
             Job::Parse { name, bytes, columns, mapping } => {
                 let opened = library::open(&name, &bytes, columns.as_ref());
                 tab.answer(Answer::Parsed(name, Box::new(opened), mapping));

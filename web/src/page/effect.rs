@@ -8,6 +8,7 @@ use std::rc::Rc;
 use switchyard_api::import::table::ColumnMap;
 use switchyard_api::link::RunLink;
 use switchyard_view::pictures::ClickAction;
+use switchyard_view::worker::raft::RaftJob;
 use web_sys::File;
 
 /// Something for the browser to do. Effects are performed in their order.
@@ -66,6 +67,8 @@ pub enum Effect {
 pub enum Job {
     /// Sends a job to a background worker, which is started if it is new.
     Work(WorkerId, Box<WorkerJob>),
+    /// Sends a job about a student's Raft to a background worker, which is started if it is new.
+    AskAboutRaft(WorkerId, Box<RaftJob>),
     /// Ends a background worker.
     StopWorker(WorkerId),
     /// Enters or leaves fullscreen.
@@ -128,6 +131,8 @@ pub enum Timer {
     Toast,
     /// The pause between two slices of a mode's long computation.
     Slice,
+    /// The time within which this worker must report progress.
+    Watchdog(WorkerId),
 }
 
 /// The name of a background worker. No name is used twice, so a late message finds no owner.

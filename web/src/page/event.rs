@@ -85,6 +85,8 @@ pub struct Device {
     pub prefers_dark: bool,
     /// Whether the window fits only one pane at a time.
     pub is_narrow: bool,
+    /// Whether the window has two columns.
+    pub has_two_columns: bool,
     /// Whether two panels fit side by side.
     pub is_wide: bool,
     /// Whether the inspector and the panels share a drawer.

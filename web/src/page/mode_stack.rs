@@ -71,6 +71,13 @@ impl ModeStack {
         });
     }
 
+    /// Tells the mode that is shown of the animation frame at `ms`.
+    pub(super) fn tick(&mut self, ms: f64, common: &mut Common) {
+        if let Some(mode) = self.0.last_mut() {
+            mode.on_tick(ms, common);
+        }
+    }
+
     /// Closes the mode that is shown.
     pub(super) fn close_top(&mut self, common: &mut Common) {
         self.ask_top(common, &mut |_, _| Response::Close);

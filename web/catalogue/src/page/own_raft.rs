@@ -34,8 +34,10 @@ texts! {
     OwnRaftBadLink: "This link is damaged or incomplete. Your draft is unchanged.", "这个链接已损坏或不完整。你的草稿没有改动。";
     OwnRaftAdopt: "Edit it as my draft", "作为我的草稿来编辑";
     OwnRaftMyDraft: "Go to my draft", "回到我的草稿";
-    OwnRaftLinkWithoutRun: "The link is copied. It has your code, but the run was too long for it.", "链接已复制。其中有你的代码，但运行太长，没有包含在内。";
-    OwnRaftLinkTooLong: "This is too long for a link.", "内容太长，无法生成链接。";
+    OwnRaftLinkWithoutRun: "A link can hold your code, but not this run.", "链接可以包含你的代码，但无法包含这次运行。";
+    OwnRaftCopyWithoutRun: "Copy a link to the code", "复制只含代码的链接";
+    OwnRaftLinkTooLong: "Nothing was copied: a link holds at most 32 kB of code.", "未复制：链接最多只能容纳 32 kB 的代码。";
+    OwnRaftNotCopied: "The browser did not let the page copy. Download raft.js instead.", "浏览器不允许复制。请改为下载 raft.js。";
 
     OwnRaftBugTitle: "Find the bug", "找出缺陷";
     OwnRaftBugNumber: "Exercise {0}", "练习 {0}";

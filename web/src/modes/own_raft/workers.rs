@@ -1,10 +1,9 @@
 //! The workers that run a student's code, one for each core, and the watchdogs that stop them.
 
-use crate::background::{BackgroundWorker, WorkerMessage};
-use gloo_timers::callback::Timeout;
+use crate::background::WorkerMessage;
+use crate::page::{Common, Effect, Job, Timer, WorkerId};
 use switchyard_own_raft::Batch;
 use switchyard_view::worker::raft::{RaftAnswer, RaftJob};
-use yew::Callback;
 
 /// The time that running code may take without a report of progress, in milliseconds. A worker has
 /// a watchdog of its own, but cannot interrupt a built-in function.
@@ -23,39 +22,36 @@ pub enum Task {
 
 /// Workers that each do one job at a time.
 pub struct Workers {
-    /// The receiver of each answer, with the id of its worker.
-    on_answer: Callback<(u32, RaftAnswer)>,
     workers: Vec<Worker>,
-    next_id: u32,
     /// The number of workers that may search at once.
     searchers_max: usize,
 }
 
-#[derive(Default)]
 struct Worker {
-    id: u32,
-    process: Option<BackgroundWorker>,
+    id: WorkerId,
     /// Whether the worker has loaded the JavaScript engine.
     is_prepared: bool,
     task: Option<Task>,
-    watchdog: Option<Timeout>,
 }
 
 impl Workers {
-    pub fn new(on_answer: Callback<(u32, RaftAnswer)>) -> Self {
-        let searchers_max = switchyard_browser::core_count().min(SEARCHERS_MAX);
-        Self { on_answer, workers: Vec::new(), next_id: 0, searchers_max }
+    pub fn new(core_count: usize) -> Self {
+        Self { workers: Vec::new(), searchers_max: core_count.clamp(1, SEARCHERS_MAX) }
+    }
+
+    pub fn contains(&self, id: WorkerId) -> bool {
+        self.workers.iter().any(|worker| worker.id == id)
     }
 
     /// Starts a worker if there is none, so that the next job need not wait for it.
-    pub fn prepare(&mut self) {
+    pub fn prepare(&mut self, common: &mut Common) {
         if self.workers.is_empty() {
-            self.add();
+            self.add(common);
         }
     }
 
     /// Returns whether a batch can start now. Otherwise it starts a worker for each free core.
-    pub fn find_searcher(&mut self) -> bool {
+    pub fn find_searcher(&mut self, common: &mut Common) -> bool {
         let is_searching = |worker: &&Worker| matches!(worker.task, Some(Task::Batch(..)));
         if self.workers.iter().filter(is_searching).count() >= self.searchers_max {
             return false;
@@ -71,42 +67,48 @@ impl Workers {
 
         let is_available = |worker: &&Worker| worker.task != Some(Task::Shown);
         for _ in self.workers.iter().filter(is_available).count()..self.searchers_max {
-            self.add();
+            self.add(common);
         }
         false
     }
 
     /// Gives `job` to an idle worker, or to a new one.
-    pub fn start(&mut self, task: Task, job: RaftJob) {
+    pub fn start(&mut self, task: Task, job: RaftJob, common: &mut Common) {
         let idle = |is_prepared| {
             self.workers.iter().position(|it| it.task.is_none() && it.is_prepared == is_prepared)
         };
         let position = idle(true).or(idle(false)).unwrap_or(self.workers.len());
         if position == self.workers.len() {
-            self.add();
+            self.add(common);
         }
         self.workers[position].task = Some(task);
-        self.post(position, job);
+        common.ask_job(Job::AskAboutRaft(self.workers[position].id, Box::new(job)));
     }
 
-    /// Terminates each worker whose task `matches`.
-    pub fn cancel(&mut self, matches: impl Fn(&Task) -> bool) {
-        self.workers.retain(|worker| !worker.task.as_ref().is_some_and(&matches));
+    /// Terminates each worker whose task, or lack of one, `matches`.
+    pub fn cancel(&mut self, matches: impl Fn(&Option<Task>) -> bool, common: &mut Common) {
+        for worker in self.workers.extract_if(.., |worker| matches(&worker.task)) {
+            worker.stop(common);
+        }
     }
 
     /// Takes note of an answer of the worker `id`. Returns the task that it has ended, if any.
-    pub fn receive(&mut self, id: u32, answer: &RaftAnswer) -> Option<Task> {
+    pub fn receive(
+        &mut self,
+        id: WorkerId,
+        answer: &RaftAnswer,
+        common: &mut Common,
+    ) -> Option<Task> {
         let position = self.workers.iter().position(|worker| worker.id == id)?;
         let worker = &mut self.workers[position];
         match answer {
             RaftAnswer::Prepared => worker.is_prepared = true,
             RaftAnswer::Progress => {
-                let on_answer = self.on_answer.clone();
-                let give_up = move || on_answer.emit((id, RaftAnswer::Unknown(None)));
-                worker.watchdog = Some(Timeout::new(WATCHDOG_MS, give_up));
+                common.ask(Effect::StartTimer(Timer::Watchdog(id), WATCHDOG_MS))
             }
             RaftAnswer::Unknown(_) | RaftAnswer::Error(_) | RaftAnswer::NotInstalled => {
                 let worker = self.workers.remove(position);
+                worker.stop(common);
                 // A device that cannot start a further worker has enough of them.
                 if !worker.is_prepared && !self.workers.is_empty() {
                     self.searchers_max = self.searchers_max.min(self.workers.len());
@@ -114,34 +116,33 @@ impl Workers {
                 return worker.task;
             }
             _ => {
-                worker.watchdog = None;
+                common.ask(Effect::StopTimer(Timer::Watchdog(id)));
                 return worker.task.take();
             }
         }
         None
     }
 
-    fn add(&mut self) {
-        self.workers.push(Worker { id: self.next_id, ..Worker::default() });
-        self.next_id += 1;
-        self.post(self.workers.len() - 1, RaftJob::Prepare);
-    }
-
-    fn post(&mut self, position: usize, job: RaftJob) {
-        let Worker { id, ref mut process, .. } = self.workers[position];
-        let callback = self.on_answer.reform(move |message| (id, read_answer(message)));
-        if let Err(message) = BackgroundWorker::ask_about_raft(process, job, &callback) {
-            self.on_answer.emit((id, RaftAnswer::Error(message)));
-        }
+    fn add(&mut self, common: &mut Common) {
+        let id = common.new_worker();
+        self.workers.push(Worker { id, is_prepared: false, task: None });
+        common.ask_job(Job::AskAboutRaft(id, Box::new(RaftJob::Prepare)));
     }
 }
 
-fn read_answer(message: WorkerMessage) -> RaftAnswer {
+impl Worker {
+    fn stop(&self, common: &mut Common) {
+        common.ask(Effect::StopTimer(Timer::Watchdog(self.id)));
+        common.ask_job(Job::StopWorker(self.id));
+    }
+}
+
+pub fn read_answer(message: &WorkerMessage) -> RaftAnswer {
     match message {
         WorkerMessage::Written(json) => {
-            serde_json::from_str(&json).unwrap_or_else(|error| RaftAnswer::Error(error.to_string()))
+            serde_json::from_str(json).unwrap_or_else(|error| RaftAnswer::Error(error.to_string()))
         }
-        WorkerMessage::Failed(message) => RaftAnswer::Error(message),
+        WorkerMessage::Failed(message) => RaftAnswer::Error(message.clone()),
         _ => RaftAnswer::Error(String::new()),
     }
 }

@@ -1,16 +1,15 @@
 //! The task and the rules, and their place. In a wide window they share the right side with the
 //! picture. In a narrow one they take the place of the code.
 
-use super::divider::{self, Divider};
+use super::divider::Divider;
 use super::verdict::cited_rule;
-use super::{Action, Button, Tab, Workspace, task};
-use crate::modes::own_raft::StoreResult;
-use crate::state::Command;
+use super::{Button, View, task};
+use crate::modes::own_raft::{DIVIDER_KEY, RaftRequest, Tab};
 use switchyard_own_raft::{Rule, RuleKind, Stage};
 use switchyard_view::text::Text;
 use yew::{Html, html};
 
-impl Workspace {
+impl View<'_> {
     /// Renders the part below the verdict, and the divider at its left.
     pub(super) fn side(&self) -> Html {
         if !self.is_wide {
@@ -18,13 +17,11 @@ impl Workspace {
         }
 
         let mut tabs = self.text_tabs();
-        if self.playback().is_some() {
+        if self.state.playback().is_some() {
             tabs.push(self.tab_button("tab-run", self.translate(Text::OwnRaftRunTab), Tab::Code));
         }
-        let stored = self.storage.get(divider::STORAGE_KEY).and_then(|text| text.parse().ok());
-        let onmove = self.emit.reform(|percent: f64| {
-            Command::to_mode(StoreResult(divider::STORAGE_KEY.to_owned(), format!("{percent:.2}")))
-        });
+        let stored = self.scene.ui.storage.get(DIVIDER_KEY).and_then(|text| text.parse().ok());
+        let onmove = self.send.reform(RaftRequest::MoveDivider);
         html! {
             <>
                 <div class="raft-side">
@@ -38,13 +35,13 @@ impl Workspace {
 
     /// Returns the tab that is shown. The task fills the right side while there is no run.
     pub(super) fn shown_tab(&self) -> Tab {
-        let is_side_free = self.is_wide && self.playback().is_none();
-        if self.tab == Tab::Code && is_side_free { Tab::Task } else { self.tab }
+        let is_side_free = self.is_wide && self.state.playback().is_none();
+        if self.state.tab == Tab::Code && is_side_free { Tab::Task } else { self.state.tab }
     }
 
     pub(super) fn tab_button(&self, name: &str, label: &str, tab: Tab) -> Html {
         let button = Button::new(name, "raft-tab").pressed(tab == self.shown_tab());
-        self.button(button, Html::from(label), Some(Action::ShowTab(tab)))
+        self.button(button, Html::from(label), Some(RaftRequest::ShowTab(tab)))
     }
 
     /// Renders the buttons of the task and the rules.
@@ -57,9 +54,11 @@ impl Workspace {
 
     /// Renders the task or the rules, if one of them is shown.
     pub(super) fn text_tab(&self) -> Option<Html> {
-        let (label, blocks) = match (self.shown_tab(), &self.task) {
+        let (label, blocks) = match (self.shown_tab(), &self.state.task) {
             (Tab::Code, _) => return None,
-            (Tab::Task, Some(Ok(text))) => (Text::OwnRaftTask, task::render(text, self.stage)),
+            (Tab::Task, Some(Ok(text))) => {
+                (Text::OwnRaftTask, task::render(text, self.state.stage))
+            }
             (Tab::Task, Some(Err(message))) => (Text::OwnRaftTask, task::render_blocks(message)),
             (Tab::Task, None) => (Text::OwnRaftTask, Vec::new()),
             (Tab::Rules, _) => (Text::OwnRaftRules, task::render_blocks(&self.rules())),
@@ -73,7 +72,7 @@ impl Workspace {
     /// Returns the rules up to the selected stage in the markup of the task, the newest first.
     fn rules(&self) -> String {
         let mut text = self.translate(Text::OwnRaftRulesIntro).to_owned();
-        for stage in Stage::ALL.into_iter().rev().filter(|it| *it <= self.stage) {
+        for stage in Stage::ALL.into_iter().rev().filter(|it| *it <= self.state.stage) {
             text += &format!("\n\n## {} {}\n", stage.number(), stage.title(self.lang));
             let rules = Rule::ALL.iter().filter(|rule| rule.stage() == stage);
             let (slow, required): (Vec<_>, _) =

@@ -1,27 +1,26 @@
 //! The heading, the stages or exercises, and the buttons that run the code.
 
-use super::draft::StageResult;
-use super::{Action, Button, Workspace};
-use switchyard_own_raft::{SearchState, Stage};
+use super::{Button, View};
+use crate::modes::own_raft::draft::StageResult;
+use crate::modes::own_raft::searches::Standing;
+use crate::modes::own_raft::{RaftRequest, Status};
+use switchyard_own_raft::Stage;
 use switchyard_view::own_raft::{EXERCISE_COUNT, RaftAddress};
 use switchyard_view::text::Text;
 use yew::{Html, html};
 
-impl Workspace {
+impl View<'_> {
     pub(super) fn header(&self) -> Html {
         let mut choices = Vec::new();
-        let (title, choices_label) = if let RaftAddress::Exercise(open) = self.address {
+        let (title, choices_label) = if let RaftAddress::Exercise(open) = self.state.address {
             // An embedded exercise is the one that its teacher chose.
-            let offered = if self.is_embedded { 0 } else { EXERCISE_COUNT };
+            let offered = if self.scene.ui.embed.is_some() { 0 } else { EXERCISE_COUNT };
             for number in 1..=offered {
                 let button = Button::new(&format!("bug-{number}"), "raft-choice")
                     .labelled(&self.numbered(Text::OwnRaftBugNumber, number))
                     .pressed(number == open);
-                choices.push(self.button(
-                    button,
-                    Html::from(number),
-                    Some(Action::OpenExercise(number)),
-                ));
+                let request = Some(RaftRequest::OpenExercise(number));
+                choices.push(self.button(button, number.into(), request));
             }
             (Text::OwnRaftBugTitle, Text::OwnRaftBugTitle)
         } else {
@@ -31,22 +30,22 @@ impl Workspace {
             (Text::OwnRaftTitle, Text::OwnRaftStages)
         };
 
-        let test = self.numbered(Text::OwnRaftTest, self.stage.number());
-        let if_possible = |action| self.can_run().then_some(action);
+        let test = self.numbered(Text::OwnRaftTest, self.state.stage.number());
+        let if_possible = |request| self.state.can_run().then_some(request);
         html! {
             <header class="raft-head">
                 <h2 id="stage" tabindex="-1">{ self.translate(title) }</h2>
                 <div class="raft-choices" role="group" aria-label={self.translate(choices_label)}>{ for choices }</div>
-                { self.text_button("run", "lead-do secondary", self.translate(Text::OwnRaftRun), if_possible(Action::RunFreely)) }
-                { self.button(Button::new("test", "lead-do").labelled(&format!("{test} (Ctrl+Enter)")), Html::from(test), if_possible(Action::Test)) }
+                { self.button(Button::new("run", "lead-do secondary"), self.translate(Text::OwnRaftRun).into(), if_possible(RaftRequest::RunFreely(self.state.node_count))) }
+                { self.button(Button::new("test", "lead-do").labelled(&format!("{test} (Ctrl+Enter)")), Html::from(test), if_possible(RaftRequest::Test)) }
             </header>
         }
     }
 
     fn stage_button(&self, stage: Stage) -> Html {
-        let is_provisional = self.searches.iter().any(|search| {
-            let is_unbroken = matches!(search.walks.state(), SearchState::Provisional(None));
-            search.stage == stage && is_unbroken && Some(&search.source) == self.source()
+        let is_provisional = self.state.searches.iter().any(|search| {
+            let is_shown = Some(&search.source) == self.source.as_ref();
+            search.stage == stage && search.standing == Standing::PassedSoFar && is_shown
         });
         let (class, status) = match self.stage_result(stage) {
             StageResult::Untested | StageResult::PassedEarlier if is_provisional => {
@@ -61,18 +60,20 @@ impl Workspace {
         let label = self.lang.translate_with(Text::LabelAndValue, &[&name, self.translate(status)]);
         let button = Button::new(&format!("stage-{}", stage.number()), class)
             .labelled(&label)
-            .pressed(stage == self.stage);
-        let action = (self.can_run() || stage == self.stage).then_some(Action::ChooseStage(stage));
-        self.button(button, Html::from(name), action)
+            .pressed(stage == self.state.stage);
+        let request = (self.state.can_run() || stage == self.state.stage)
+            .then_some(RaftRequest::ChooseStage(stage));
+        self.button(button, Html::from(name), request)
     }
 
     /// Returns the result of the shown code. Code from a link has only that of its last run.
     fn stage_result(&self, stage: Stage) -> StageResult {
+        let has_failed = self.state.playback().is_some_and(|it| it.failure().is_some());
         match &self.draft {
             Some(draft) => draft.result(stage),
-            None if stage != self.stage => StageResult::Untested,
-            None if matches!(self.status, super::Status::Passed(..)) => StageResult::Passed,
-            None if self.playback().is_some_and(|it| it.failure().is_some()) => StageResult::Failed,
+            None if stage != self.state.stage => StageResult::Untested,
+            None if matches!(self.state.status, Status::Passed(..)) => StageResult::Passed,
+            None if has_failed => StageResult::Failed,
             None => StageResult::Untested,
         }
     }

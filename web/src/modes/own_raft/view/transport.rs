@@ -1,8 +1,8 @@
 //! The bar below a run: its buttons, and its list of steps or its timeline.
 
-use super::playback::Playback;
-use super::{Action, Button, Msg, Workspace};
-use crate::browser;
+use super::{Button, View};
+use crate::modes::own_raft::RaftRequest;
+use crate::modes::own_raft::playback::Playback;
 use crate::widgets::icons::icon;
 use switchyard_api::clock::Time;
 use switchyard_text::truncate_with_ellipsis;
@@ -18,18 +18,18 @@ use yew::{Callback, Html, InputEvent, MouseEvent, TargetCast, html};
 const LISTED_STEPS: usize = 80;
 /// The maximum number of characters in the summary of a step.
 const SUMMARY_CHARS_MAX: usize = 60;
-/// The selector of the selected step.
-const SELECTED_STEP: &str = ".raft-steps [aria-current]";
 
-impl Workspace {
+impl View<'_> {
     pub(super) fn transport(&self) -> Html {
         // A failure at a node's start has no steps to move through.
         let has_steps = |it: &&Playback| it.free.is_some() || !it.run().steps.is_empty();
-        let Some(playback) = self.playback().filter(has_steps) else { return Html::default() };
+        let Some(playback) = self.state.playback().filter(has_steps) else {
+            return Html::default();
+        };
         let button = |name, icon_name, label, verb, is_possible: bool| {
             let class = if verb == Verb::Play { "round primary" } else { "round" };
             let button = Button::new(name, class).labelled(self.translate(label));
-            self.button(button, icon(icon_name), is_possible.then_some(Action::Playback(verb)))
+            self.button(button, icon(icon_name), is_possible.then_some(RaftRequest::Playback(verb)))
         };
         let (play_icon, play_label) =
             if playback.is_playing() { ("pause", Text::Pause) } else { ("play", Text::Play) };
@@ -48,25 +48,6 @@ impl Workspace {
         }
     }
 
-    /// Scrolls the list to a newly selected step, which takes the focus if another step has it.
-    pub(super) fn reveal_step(&mut self) {
-        let step = self.playback().filter(|it| it.free.is_none()).map(Playback::step);
-        if std::mem::replace(&mut self.revealed_step, step) == step {
-            return;
-        }
-
-        if let Some(selected) = browser::query_element(SELECTED_STEP)
-            && let Some(list) = browser::query_element(".raft-steps")
-        {
-            let [inner, outer] = [&selected, &list].map(|it| it.get_bounding_client_rect());
-            let offset = inner.x() + inner.width() / 2.0 - outer.x() - outer.width() / 2.0;
-            list.scroll_by_with_x_and_y(offset, 0.0);
-            if browser::focus_matches(".raft-steps *") {
-                browser::focus(&selected.id());
-            }
-        }
-    }
-
     fn step_list(&self, playback: &Playback) -> Html {
         let (steps, selected) = (&playback.run().steps, playback.step());
         let summary = |step: usize| match step.checked_sub(1) {
@@ -81,8 +62,7 @@ impl Workspace {
         let mut items = Vec::new();
         for step in first..=steps.len().min(selected + LISTED_STEPS) {
             let id = format!("raft-step-{step}");
-            let onclick =
-                self.link.callback(move |_: MouseEvent| Msg::Action(Action::GoToStep(step)));
+            let onclick = self.send.reform(move |_: MouseEvent| RaftRequest::GoToStep(step));
             items.push(html! {
                 <button key={step} id={id.clone()} data-testid={id} class={(step == steps.len()).then_some("bad")} aria-current={(step == selected).then_some("step")}
                     tabindex={if step == selected { "0" } else { "-1" }} {onclick}><b>{ step }</b>{ " " }{ summary(step) }</button>
@@ -107,23 +87,23 @@ impl Workspace {
     }
 
     fn timeline(&self, play: &FreePlay) -> Html {
-        let on_slide = |action: fn(u64) -> Action| -> Callback<InputEvent> {
-            self.link.callback(move |event: InputEvent| {
+        let on_slide = |request: fn(u64) -> RaftRequest| -> Callback<InputEvent> {
+            self.send.reform(move |event: InputEvent| {
                 let value = event.target_unchecked_into::<HtmlInputElement>().value_as_number();
-                Msg::Action(action(value as u64))
+                request(value as u64)
             })
         };
-        let set_speed = on_slide(|index| Action::SetSpeed(Speed::from_index(index as usize)));
-        let seek = on_slide(|millis| Action::Seek(1_000 * millis));
+        let set_speed = on_slide(|index| RaftRequest::SetSpeed(Speed::from_index(index as usize)));
+        let seek = on_slide(|millis| RaftRequest::Seek(1_000 * millis));
         let [now, end] =
             [play.now(), play.known_until()].map(|time| time.div_ceil(1_000).to_string());
-        let (speed, clock) = (self.speed.label(), format_clock(Time(play.now())));
+        let (speed, clock) = (self.state.speed.label(), format_clock(Time(play.now())));
 
         html! {
             <>
                 <label class="raft-speed">
                     { self.translate(Text::Speed) }<b aria-hidden="true">{ speed.as_str() }</b>
-                    <input type="range" max={Speed::default().index().to_string()} value={self.speed.index().to_string()} aria-valuetext={speed.clone()} data-testid="raft-speed" oninput={set_speed} />
+                    <input type="range" max={Speed::default().index().to_string()} value={self.state.speed.index().to_string()} aria-valuetext={speed.clone()} data-testid="raft-speed" oninput={set_speed} />
                 </label>
                 <input type="range" class="raft-timeline" max={end} value={now} aria-label={self.translate(Text::Scrubber)} aria-valuetext={clock.clone()} data-testid="raft-timeline" oninput={seek} />
                 <div class="time clock" data-testid="raft-time">{ clock }</div>

@@ -7,8 +7,6 @@ use yew::{
     Callback, Html, KeyboardEvent, PointerEvent, Properties, TargetCast, component, html, use_state,
 };
 
-/// The storage key of the divider's position.
-pub const STORAGE_KEY: &str = "own-raft.v1.divider";
 /// The position at first, in percent of the workspace's width.
 const DEFAULT_PERCENT: f64 = 46.0;
 const PERCENT_MIN: f64 = 30.0;

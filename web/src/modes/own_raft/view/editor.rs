@@ -1,22 +1,24 @@
 //! The card with the code, and with the fields of the selected step.
 
-use super::draft::Code;
 use super::verdict::SENTENCE_CHARS_MAX;
-use super::{Action, Button, Msg, Status, Tab, Workspace};
+use super::{Button, View, open_file};
+use crate::browser;
+use crate::modes::own_raft::{RaftRequest, Status, Tab};
 use crate::shell::files::take_picked_files;
+use crate::state::draft::DraftEdit;
+use crate::state::{Command, filter_callback};
 use crate::widgets::code::{CodeField, LineMark, Subject};
 use crate::widgets::icons::icon;
-use std::rc::Rc;
 use switchyard_own_raft::{Clue, Failure};
 use switchyard_text::truncate_with_ellipsis;
-use switchyard_view::own_raft::{RaftAddress, field_rows};
+use switchyard_view::own_raft::field_rows;
 use switchyard_view::text::Text;
-use yew::{Event, Html, html};
+use yew::{Callback, Event, Html, html};
 
 /// The maximum number of clues or lines that are listed. A link may have any number.
 const EVIDENCE_ROWS_MAX: usize = 40;
 
-impl Workspace {
+impl View<'_> {
     pub(super) fn editor(&self) -> Html {
         let mut tabs = Vec::new();
         if self.is_wide {
@@ -27,8 +29,8 @@ impl Workspace {
         }
         let text_tab = if self.is_wide { None } else { self.text_tab() };
         let is_stored = self.draft.as_ref().is_some_and(|draft| draft.is_stored());
-        let onchange =
-            self.link.callback(|event: Event| Msg::Picked(take_picked_files(&event).pop()));
+        let emit = self.scene.emit.clone();
+        let onchange = move |event: Event| open_file(take_picked_files(&event).pop(), emit.clone());
 
         html! {
             <div class="raft-editor">
@@ -49,23 +51,23 @@ impl Workspace {
     }
 
     fn tools(&self) -> Vec<Html> {
-        let tool = |name, icon_name, label, action: Option<Action>| {
-            self.button(
-                Button::new(name, "plain square").labelled(self.translate(label)),
-                icon(icon_name),
-                action,
-            )
+        let square =
+            |name, label| Button::new(name, "plain square").labelled(self.translate(label));
+        let tool = |name, icon_name, label, request: Option<RaftRequest>| {
+            self.button(square(name, label), icon(icon_name), request)
         };
         let mut tools = Vec::new();
         if let Some(draft) = &self.draft {
-            let restore = draft.has_earlier().then_some(Action::RestoreEarlier);
-            let start_over = (!draft.is_starter()).then_some(Action::StartOver);
+            let restore = draft.has_earlier().then_some(RaftRequest::RestoreEarlier);
+            let start_over = (!draft.is_starter()).then_some(RaftRequest::StartOver);
             tools.push(tool("restore", "undo", Text::OwnRaftRestore, restore));
             tools.push(tool("start-over", "start", Text::OwnRaftStartOver, start_over));
-            tools.push(tool("open", "open", Text::OwnRaftOpen, Some(Action::Browse)));
+            let browse = Callback::from(|_| browser::click("raft-file"));
+            tools.push(square("open", Text::OwnRaftOpen).render(icon("open"), Some(browse)));
         }
-        if self.source().is_some() {
-            tools.push(tool("download", "download", Text::OwnRaftDownload, Some(Action::Download)));
+        if self.source.is_some() {
+            let download = Some(RaftRequest::Download);
+            tools.push(tool("download", "download", Text::OwnRaftDownload, download));
         }
         tools
     }
@@ -73,30 +75,27 @@ impl Workspace {
     /// Renders the line above the code, which says what matters most about it.
     fn editor_notice(&self) -> Html {
         let mut buttons = Vec::new();
-        let mut offer = |name, label, action| {
-            buttons.push(self.text_button(name, "link", self.translate(label), Some(action)));
-        };
+        let mut offer = |name, label, request| buttons.push(self.link_button(name, label, request));
 
         let is_unsaved = self.draft.as_ref().is_some_and(|draft| draft.is_unsaved());
+        let was_replaced = self.state.replacement == self.source;
         let text = if is_unsaved {
             self.translate(Text::OwnRaftUnsaved)
-        } else if self.was_replaced && self.draft.as_ref().is_some_and(|draft| draft.has_earlier())
-        {
-            offer("undo", Text::OwnRaftRestore, Action::RestoreEarlier);
+        } else if was_replaced && self.draft.as_ref().is_some_and(|draft| draft.has_earlier()) {
+            offer("undo", Text::OwnRaftRestore, RaftRequest::RestoreEarlier);
             self.translate(Text::OwnRaftReplaced)
-        } else if let Some(exercise) = &self.exercise {
-            let label = if self.shows_hint { Text::OwnRaftHideHint } else { Text::OwnRaftShowHint };
-            offer("hint", label, Action::ShowHint);
-            (if self.shows_hint { &exercise.hint } else { &exercise.title }).get(self.lang)
-        } else if matches!(self.address, RaftAddress::Link(_)) {
-            if self.link_source.is_some() {
-                offer("adopt", Text::OwnRaftAdopt, Action::AdoptLink);
+        } else if let Some(exercise) = &self.state.exercise {
+            let label =
+                if self.state.shows_hint { Text::OwnRaftHideHint } else { Text::OwnRaftShowHint };
+            offer("hint", label, RaftRequest::ToggleHint);
+            (if self.state.shows_hint { &exercise.hint } else { &exercise.title }).get(self.lang)
+        } else if self.state.is_link() {
+            let has_code = self.source.is_some();
+            if has_code {
+                offer("adopt", Text::OwnRaftAdopt, RaftRequest::AdoptLink);
             }
-            offer("draft", Text::OwnRaftMyDraft, Action::OpenDraft);
-            match self.link_source {
-                Some(_) => self.translate(Text::OwnRaftFromLink),
-                None => self.translate(Text::OwnRaftNoSource),
-            }
+            offer("draft", Text::OwnRaftMyDraft, RaftRequest::OpenDraft);
+            self.translate(if has_code { Text::OwnRaftFromLink } else { Text::OwnRaftNoSource })
         } else {
             ""
         };
@@ -109,22 +108,25 @@ impl Workspace {
     }
 
     fn shows_code(&self) -> bool {
-        self.is_wide || self.tab == Tab::Code
+        self.is_wide || self.state.tab == Tab::Code
     }
 
     fn code_field(&self) -> Option<Html> {
-        let text = Rc::clone(self.source()?);
+        let text = self.source.clone()?;
         let mark = if self.shows_code() && !self.is_edited() { self.line_mark() } else { None };
         // Each draft gets a field of its own, so that undo never brings in the code of another.
-        let key = self.draft.as_ref().map(Code::key).unwrap_or_default();
+        let id = self.draft.as_ref().map(|draft| draft.id().clone());
+        let key = id.as_ref().map(|id| id.key("")).unwrap_or_default();
+        let onedit = filter_callback(&self.scene.emit, move |text| {
+            Some(Command::Draft(id.clone()?, DraftEdit::Type(text)))
+        });
         Some(html! {
-            <CodeField {key} id="script" subject={Subject::RaftNode} {text} {mark} is_read_only={self.draft.is_none()} lang={self.lang}
-                onedit={self.link.callback(Msg::Edited)} />
+            <CodeField {key} id="script" subject={Subject::RaftNode} {text} {mark} is_read_only={self.draft.is_none()} lang={self.lang} {onedit} />
         })
     }
 
     fn line_mark(&self) -> Option<LineMark> {
-        let (line, note, callers) = match &self.status {
+        let (line, note, callers) = match &self.state.status {
             Status::Problem(problem) => (problem.line?, &problem.reason, Vec::new()),
             Status::Shown(playback) => {
                 let line = playback.failure()?.line.as_ref()?;
@@ -145,12 +147,12 @@ impl Workspace {
         if !self.shows_code() {
             return None;
         }
-        let playback = self.playback()?;
+        let playback = self.state.playback()?;
         let (run, failure) = (playback.run(), playback.failure_at_step());
         let steps = &run.steps[..playback.step()];
         let node = match steps.last() {
             Some(event) if playback.free.is_none() || failure.is_some() => event.node,
-            _ => self.selected_node,
+            _ => self.state.selected_node,
         };
         let step = steps.iter().rposition(|event| event.node == node).map_or(0, |index| index + 1);
 
@@ -161,27 +163,31 @@ impl Workspace {
         };
         let wrong_field =
             failure.filter(|it| it.node == Some(node)).and_then(|it| it.field.as_deref());
+        let shows_all = self.state.shows_all_fields;
         let mut rows = Vec::new();
-        for row in field_rows(run, (node, step), wrong_field, self.shows_all_fields, self.lang) {
+        for row in field_rows(run, (node, step), wrong_field, shows_all, self.lang) {
             rows.push(html! { <div><dt>{ row.label }</dt><dd class={row.is_wrong.then_some("bad")}>{ row.value }</dd></div> });
         }
 
-        let toggle =
-            if self.shows_all_fields { Text::OwnRaftChangedFields } else { Text::OwnRaftAllFields };
+        let toggle = if shows_all { Text::OwnRaftChangedFields } else { Text::OwnRaftAllFields };
         Some(html! {
             <section class="raft-fields" data-testid="raft-fields" tabindex="0" aria-labelledby="raft-step-title">
                 <h3 id="raft-step-title">{ title }</h3>
-                { self.text_button("all-fields", "link", self.translate(toggle), Some(Action::ToggleAllFields)) }
+                { self.link_button("all-fields", toggle, RaftRequest::ToggleAllFields) }
+                // The panel is short, so the likeliest cause comes before the fields.
+                if let Some(clue) = failure.and_then(|it| it.clues.first()) {
+                    <p class="raft-clue" data-testid="raft-clue">{ self.describe_clue(clue) }</p>
+                }
                 <dl translate="no">{ for rows }</dl>
                 { failure.map(|failure| self.evidence(failure)).unwrap_or_default() }
             </section>
         })
     }
 
-    /// Renders the clues of `failure`, and the values that each line of its last step read.
+    /// Renders the further clues of `failure`, and the values that each line of its last step read.
     fn evidence(&self, failure: &Failure) -> Html {
         let mut clues = Vec::new();
-        for clue in failure.clues.iter().take(EVIDENCE_ROWS_MAX) {
+        for clue in failure.clues.iter().skip(1).take(EVIDENCE_ROWS_MAX) {
             clues.push(html! { <li>{ self.describe_clue(clue) }</li> });
         }
 

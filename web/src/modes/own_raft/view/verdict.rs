@@ -1,10 +1,10 @@
 //! The box above the picture: what to do, the progress of a test, or its verdict.
 
-use super::playback::Playback;
-use super::searches::Defeat;
-use super::{Action, Status, Workspace};
-use crate::page_url;
-use switchyard_own_raft::{Failure, Remark, Rule, Stage, WALKS_PER_TEST};
+use super::{Button, View};
+use crate::modes::own_raft::playback::Playback;
+use crate::modes::own_raft::searches::{Defeat, Standing};
+use crate::modes::own_raft::{RaftRequest, Status};
+use switchyard_own_raft::{Failure, PROVISIONAL_WALKS, Remark, Rule, Stage, WALKS_PER_TEST};
 use switchyard_text::truncate_with_ellipsis;
 use switchyard_view::own_raft::{EXERCISE_COUNT, RaftAddress};
 use switchyard_view::text::{Lang, Text};
@@ -24,12 +24,11 @@ struct Verdict {
     controls: Html,
 }
 
-impl Workspace {
+impl View<'_> {
     pub(super) fn verdict(&self) -> Html {
-        let mut verdict = match &self.status {
+        let mut verdict = match &self.state.status {
             Status::Idle => self.introduction(),
             Status::Testing => self.progress(),
-            Status::Provisional => self.provisional_pass(),
             Status::Cancelled => self.notice("cancelled", Text::OwnRaftCancelled, ""),
             Status::Passed(events, remarks) => self.pass(*events, remarks),
             Status::Problem(problem) => {
@@ -57,6 +56,7 @@ impl Workspace {
         html! {
             <div class="raft-verdicts">
                 <div role="alert">{ self.late_defeat_notice().unwrap_or_default() }</div>
+                <div role="alert">{ self.partial_link_notice().unwrap_or_default() }</div>
                 <div class="raft-verdict" data-testid="raft-verdict" data-kind={kind}>
                     <div role="status"><strong>{ headline }</strong><p>{ detail }</p><p class="soft">{ remark }</p></div>
                     { controls }
@@ -67,7 +67,7 @@ impl Workspace {
 
     /// Renders the news that a test has failed in the background.
     fn late_defeat_notice(&self) -> Option<Html> {
-        let late = self.late_defeats.first()?;
+        let late = self.state.late_defeats.first()?;
         let (news, label) = match late.defeat {
             Defeat::Rule(_) => (Text::OwnRaftLateBug, Text::OwnRaftShowConsequence),
             Defeat::Code(_) => (Text::OwnRaftLateProblem, Text::OwnRaftShowReason),
@@ -75,7 +75,18 @@ impl Workspace {
         Some(html! {
             <div class="raft-notice bad" data-testid="raft-late">
                 <p>{ self.numbered(news, late.stage.number()) }</p>
-                { self.text_button("show-late", "link", self.translate(label), Some(Action::ShowLateDefeat)) }
+                { self.link_button("show-late", label, RaftRequest::ShowLateDefeat) }
+            </div>
+        })
+    }
+
+    /// Renders the question before a link is copied that lacks the run on the screen.
+    fn partial_link_notice(&self) -> Option<Html> {
+        self.state.offers_partial_link.then(|| html! {
+            <div class="raft-notice" data-testid="raft-partial-link">
+                <p>{ self.translate(Text::OwnRaftLinkWithoutRun) }</p>
+                { self.link_button("copy", Text::OwnRaftCopyWithoutRun, RaftRequest::ConfirmPartialLink(true)) }
+                { self.link_button("cancel-copy", Text::Cancel, RaftRequest::ConfirmPartialLink(false)) }
             </div>
         })
     }
@@ -86,9 +97,9 @@ impl Workspace {
     }
 
     fn introduction(&self) -> Verdict {
-        let goal = match self.stage {
-            _ if !self.can_run() => {
-                let is_link = matches!(self.address, RaftAddress::Link(_));
+        let goal = match self.state.stage {
+            _ if !self.state.can_run() => {
+                let is_link = self.state.is_link();
                 let reason = if is_link { Text::OwnRaftNoSource } else { Text::OwnRaftLoading };
                 return self.notice("idle", reason, "");
             }
@@ -97,7 +108,7 @@ impl Workspace {
             Stage::Persistence => Text::OwnRaftGoalPersistence,
         };
         let mut verdict = self.notice("idle", goal, self.translate(Text::OwnRaftIntro));
-        if let Some(exercise) = &self.exercise {
+        if let Some(exercise) = &self.state.exercise {
             verdict.headline = exercise.title.get(self.lang).to_owned();
             verdict.detail = self.translate(Text::OwnRaftBugIntro).to_owned();
         }
@@ -106,33 +117,40 @@ impl Workspace {
 
     /// Renders the link to the lesson, which is read beside this page.
     pub(super) fn lesson_link(&self) -> Html {
-        let href = format!("{}learn/{}/own-raft.html", page_url::site_root_url(), self.lang.code());
+        let href = format!("{}learn/{}/own-raft.html", self.state.site_root, self.lang.code());
         html! { <a {href} target="_blank" rel="noopener">{ self.translate(Text::OwnRaftLesson) }</a> }
     }
 
     fn progress(&self) -> Verdict {
-        let cancel = self.verdict_button("cancel", self.translate(Text::Cancel), Action::Cancel);
-        let controls = html! { <>{ self.progress_bar() }{ cancel }</> };
-        let headline = self.numbered(Text::OwnRaftTesting, self.stage.number());
+        let search = self.state.watched_search();
+        let walks = search.map_or(0, |search| search.walks.walks());
+        if search.is_some_and(|search| search.standing == Standing::PassedSoFar) {
+            // A test that has started again has passed its first walks before.
+            return self.provisional_pass(walks.max(PROVISIONAL_WALKS));
+        }
+
+        let label = self.translate(Text::Cancel);
+        let cancel = self.verdict_button("cancel", label, RaftRequest::Cancel);
+        let controls = html! { <>{ self.progress_bar(walks) }{ cancel }</> };
+        let headline = self.numbered(Text::OwnRaftTesting, self.state.stage.number());
         Verdict { kind: "testing", headline, controls, ..Verdict::default() }
     }
 
-    fn provisional_pass(&self) -> Verdict {
+    fn provisional_pass(&self, walks: u32) -> Verdict {
         // An exercise counts as solved only after the whole search.
-        let next = if self.exercise.is_none() { self.next_button() } else { Html::default() };
+        let next = if self.state.exercise.is_none() { self.next_button() } else { Html::default() };
         Verdict {
             kind: "provisional",
-            headline: self.numbered(Text::OwnRaftStagePassedSoFar, self.stage.number()),
+            headline: self.numbered(Text::OwnRaftStagePassedSoFar, self.state.stage.number()),
             detail: self.translate(Text::OwnRaftSearchGoesOn).to_owned(),
             remark: String::new(),
-            controls: html! { <>{ self.progress_bar() }{ next }</> },
+            controls: html! { <>{ self.progress_bar(walks) }{ next }</> },
         }
     }
 
     /// Renders the count of walks. It stands outside the status, which a screen reader would read at
     /// every change.
-    fn progress_bar(&self) -> Html {
-        let walks = self.watched_search().map_or(0, |search| search.walks.walks());
+    fn progress_bar(&self, walks: u32) -> Html {
         let [walks, total] = [walks, WALKS_PER_TEST].map(|count| count.to_string());
         let text = self.lang.translate_with(Text::OwnRaftProgress, &[&walks, &total]);
         html! { <label>{ text }<progress max={total} value={walks} /></label> }
@@ -140,23 +158,22 @@ impl Workspace {
 
     /// Renders the button that leads on from a pass.
     fn next_button(&self) -> Html {
-        let number = self.stage.number();
-        let (label, action) = match (&self.address, Stage::ALL.get(number)) {
-            (RaftAddress::Exercise(_), _) if self.is_embedded => {
-                (self.translate(Text::OwnRaftRun).to_owned(), Action::RunFreely)
+        let number = self.state.stage.number();
+        let run_freely = RaftRequest::RunFreely(self.state.node_count);
+        let (label, request) = match (&self.state.address, Stage::ALL.get(number)) {
+            (RaftAddress::Exercise(_), _) if self.scene.ui.embed.is_some() => {
+                (Text::OwnRaftRun, run_freely)
             }
             (RaftAddress::Exercise(EXERCISE_COUNT), _) => {
-                (self.translate(Text::OwnRaftTitle).to_owned(), Action::OpenDraft)
+                (Text::OwnRaftTitle, RaftRequest::OpenDraft)
             }
             (RaftAddress::Exercise(open), _) => {
-                (self.translate(Text::OwnRaftNextBug).to_owned(), Action::OpenExercise(open + 1))
+                (Text::OwnRaftNextBug, RaftRequest::OpenExercise(open + 1))
             }
-            (_, Some(next)) => {
-                (self.numbered(Text::OwnRaftNextStage, number + 1), Action::NextStage(*next))
-            }
-            (_, None) => (self.translate(Text::OwnRaftRun).to_owned(), Action::RunFreely),
+            (_, Some(next)) => (Text::OwnRaftNextStage, RaftRequest::NextStage(*next)),
+            (_, None) => (Text::OwnRaftRun, run_freely),
         };
-        self.verdict_button("next", &label, action)
+        self.verdict_button("next", &self.numbered(label, number + 1), request)
     }
 
     fn pass(&self, events: u64, remarks: &[Remark]) -> Verdict {
@@ -164,7 +181,7 @@ impl Workspace {
         let evidence = self.lang.translate_with(Text::OwnRaftPassDetail, &[&counts[0], &counts[1]]);
         let remarks = remarks.iter().map(|remark| remark.describe().get(self.lang).to_owned());
         let controls = self.next_button();
-        match &self.exercise {
+        match &self.state.exercise {
             Some(exercise) => Verdict {
                 remark: evidence,
                 controls,
@@ -172,7 +189,7 @@ impl Workspace {
             },
             None => Verdict {
                 kind: "passed",
-                headline: self.numbered(Text::OwnRaftStagePassed, self.stage.number()),
+                headline: self.numbered(Text::OwnRaftStagePassed, self.state.stage.number()),
                 detail: evidence,
                 remark: self.lang.join_sentences(remarks.collect::<Vec<_>>()),
                 controls,
@@ -189,9 +206,9 @@ impl Workspace {
                 self.lang.join_sentences(vec![cited_rule(failure.rule, self.lang), kind.to_owned()])
             }
         };
-        let remark = if self.is_failure_late {
+        let remark = if self.state.is_failure_late {
             self.numbered(Text::OwnRaftLateWalk, failure.walks as usize)
-        } else if self.watched_search().is_some() {
+        } else if self.state.watched_search().is_some() {
             self.translate(Text::OwnRaftSafetySearch).to_owned()
         } else {
             String::new()
@@ -210,13 +227,13 @@ impl Workspace {
                 label = Text::OwnRaftShowConsequence;
             }
             verdict.controls =
-                self.verdict_button("switch", self.translate(label), Action::SwitchRun);
+                self.verdict_button("switch", self.translate(label), RaftRequest::SwitchRun);
         }
         verdict
     }
 
-    fn verdict_button(&self, name: &str, label: &str, action: Action) -> Html {
-        self.text_button(name, "lead-do secondary", label, Some(action))
+    fn verdict_button(&self, name: &str, label: &str, request: RaftRequest) -> Html {
+        self.button(Button::new(name, "lead-do secondary"), label.into(), Some(request))
     }
 }
 
