@@ -1,8 +1,9 @@
-//! Tests of "Write your own Raft": its verdicts, its drafts and links, and its free runs.
+//! Tests of "Write your own Raft" that need its real workers, its editor or its layout. Its verdicts,
+//! drafts and links have native tests.
 
 use std::time::Instant;
 
-use anyhow::{Context, Result, ensure};
+use anyhow::{Context, Result};
 use fantoccini::key::Key;
 use serde_json::json;
 
@@ -17,8 +18,6 @@ const CORRECT: &str = include_str!("../../core/checkers/laboratory/tests/nodes/c
 /// The exercise whose follower always truncates its log, and the statement that does so.
 const TRUNCATING: &str = include_str!("../../static/own-raft/bugs/4.js");
 const TRUNCATION: &str = "node.log = node.log.slice(0, request.prevLogIndex);";
-/// A bug of stage 1 that the first 300 walks do not reach.
-const RARE_BUG: &str = "node.term += node.term === 18 && node.id === 'n5' ? -1 : 1;";
 
 async fn open(page: &Page, fragment: &str) -> Result<()> {
     page.load(&format!("play/#{fragment}")).await?;
@@ -27,10 +26,6 @@ async fn open(page: &Page, fragment: &str) -> Result<()> {
 
 async fn expect_source(page: &Page, source: &str) -> Result<()> {
     expect_code(page, "script", source).await
-}
-
-async fn expect_verdict(page: &Page, kind: &str) -> Result<()> {
-    page.wait_for_js(kind, &format!("one('.raft-verdict[data-kind={kind}]')")).await
 }
 
 /// Waits until the marked line contains `code` and is within the visible part of the editor.
@@ -82,7 +77,7 @@ async fn the_starter_fails_stage_1_and_is_edited_by_keyboard_alone() -> Result<(
 
 #[tokio::test]
 #[ignore = "with --all"]
-async fn the_truncation_bug_marks_its_line_and_its_link_leaves_the_draft_alone() -> Result<()> {
+async fn the_truncation_bug_marks_its_line_also_in_its_link() -> Result<()> {
     with_page("own_raft_truncation", async |page| {
         open(page, "raft-bug=4").await?;
         expect_source(page, TRUNCATING).await?;
@@ -101,51 +96,41 @@ async fn the_truncation_bug_marks_its_line_and_its_link_leaves_the_draft_alone()
         page.click("raft-switch").await?;
         page.expect_text("raft-switch", &["first run"]).await?;
 
-        open(page, "raft").await?;
-        page.fill("script", "// mine").await?;
-        open(page, link.split_once('#').context("a link has a fragment")?.1).await?;
-        expect_mark(page, TRUNCATION).await?;
-        page.click("raft-draft").await?;
-        expect_source(page, "// mine").await?;
+        page.fill("script", "// edited").await?;
+        page.click("share").await?;
+        page.expect_focus("raft-copy").await?;
+        check_with_axe(page, "the question before a link").await?;
 
         open(page, link.split_once('#').context("a link has a fragment")?.1).await?;
-        page.click("raft-adopt").await?;
-        open(page, "raft").await?;
-        expect_source(page, TRUNCATING).await?;
-        page.click("raft-restore").await?;
-        expect_source(page, "// mine").await
-    })
-    .await
-}
-
-#[tokio::test]
-async fn a_test_is_cancelled_and_the_draft_survives_a_reload_and_starting_over() -> Result<()> {
-    with_page("own_raft_draft", async |page| {
-        open(page, "raft=3").await?;
-        page.fill("script", CORRECT).await?;
-        page.expect_text("raft-saved", &["Saved"]).await?;
-        page.click("raft-test").await?;
-        page.wait_for_js("progress", "one('.raft-verdict progress')?.value > 0").await?;
-        page.click("raft-cancel").await?;
-        expect_verdict(page, "cancelled").await?;
-
-        page.click("raft-start-over").await?;
-        open(page, "raft").await?;
-        expect_source(page, STARTER).await?;
-        page.click("raft-restore").await?;
-        expect_source(page, CORRECT).await?;
-
-        let fill_storage = "Storage.prototype.setItem = () => { throw new Error('full'); }";
-        page.evaluate::<()>(fill_storage, Vec::new()).await?;
-        page.fill("script", "// unsaved").await?;
-        page.expect_text("raft-notice", &["does not save"]).await.map(drop)
+        expect_mark(page, TRUNCATION).await
     })
     .await
 }
 
 #[tokio::test]
 #[ignore = "with --all"]
-async fn code_that_cannot_run_gets_a_plain_message_and_stays_in_the_draft() -> Result<()> {
+async fn the_best_clue_is_in_sight_in_a_wide_window_and_a_narrow_one() -> Result<()> {
+    with_page("own_raft_clue", async |page| {
+        page.set_viewport(1280, 800).await?;
+        open(page, "raft=1").await?;
+        let source = CORRECT.edited("node.votedFor = from;", "node.votedfor = from;");
+        page.fill("script", &source).await?;
+        page.click("raft-test").await?;
+        page.expect_text("raft-clue", &["Did you mean votedFor?"]).await?;
+        let is_in_sight = "one('.raft-clue').getBoundingClientRect().bottom \
+                           <= one('.raft-fields').getBoundingClientRect().bottom";
+        page.wait_for_js("the clue within its panel", is_in_sight).await?;
+
+        page.set_viewport(320, 640).await?;
+        page.wait_for_js("one column", "one('button#raft-tab-code')").await?;
+        page.wait_for_js("the clue within its narrow panel", is_in_sight).await
+    })
+    .await
+}
+
+#[tokio::test]
+#[ignore = "with --all"]
+async fn code_that_cannot_run_gets_a_plain_message() -> Result<()> {
     with_page("own_raft_errors", async |page| {
         open(page, "raft").await?;
         for (statement, phrase) in [
@@ -163,9 +148,6 @@ async fn code_that_cannot_run_gets_a_plain_message_and_stays_in_the_draft() -> R
             if phrase != "memory" {
                 expect_mark(page, statement).await?;
             }
-
-            let stored = "return localStorage['switchyard.own-raft.v1.draft']";
-            ensure!(page.evaluate::<String>(stored, Vec::new()).await? == source, "{statement}");
         }
         Ok(())
     })
@@ -194,58 +176,6 @@ async fn a_free_run_survives_a_crash_and_a_cut_and_can_be_rewound() -> Result<()
 
         page.press(&[Key::Home]).await?;
         page.wait_for_js("no faults", "!one('[data-health=crashed], [data-cut=both]')").await
-    })
-    .await
-}
-
-#[tokio::test]
-#[ignore = "with --all"]
-async fn a_bug_that_is_found_after_a_provisional_pass_is_announced_on_the_next_stage() -> Result<()>
-{
-    with_page("own_raft_provisional", async |page| {
-        open(page, "raft=1").await?;
-        page.fill("script", &CORRECT.edited("node.term += 1;", RARE_BUG)).await?;
-        page.click("raft-test").await?;
-        expect_verdict(page, "provisional").await?;
-        page.click("raft-next").await?;
-        page.expect_text("raft-test", &["stage 2"]).await?;
-
-        page.expect_text("raft-late", &["A later run of stage 1 has found a bug."]).await?;
-        page.wait_for_js("a failed stage", "one('#raft-stage-1.broken')").await?;
-        check_with_axe(page, "a late failure").await?;
-        page.click("raft-show-late").await?;
-        expect_mark(page, RARE_BUG).await?;
-        page.expect_text("raft-test", &["stage 1"]).await.map(drop)
-    })
-    .await
-}
-
-#[tokio::test]
-async fn an_exception_shows_its_output_its_state_and_its_cause() -> Result<()> {
-    with_page("own_raft_exception", async |page| {
-        open(page, "raft=2").await?;
-        let source = CORRECT
-            .edited("[from] = node.matchIndex[from] + 1;", "[from] = node.matchIndex[from];")
-            .edited("[peer] - 1;", "[peer] - 1; console.log('probe', prevLogIndex);");
-        page.fill("script", &source).await?;
-        page.click("raft-test").await?;
-        page.expect_text("raft-verdict", &["TypeError", "set its nextIndex"]).await?;
-        page.expect_text("raft-fields", &["probe -1", "votedFor", "node.log[-2]"]).await.map(drop)
-    })
-    .await
-}
-
-#[tokio::test]
-async fn an_exercise_is_embedded_with_its_hint() -> Result<()> {
-    with_page("own_raft_embed", async |page| {
-        page.load("embed/#raft=bug-4").await?;
-        expect_source(page, TRUNCATING).await?;
-        let title = page.expect_text("raft-notice", &["Show a hint"]).await?;
-        page.click("raft-hint").await?;
-        let hint = page.expect_text("raft-notice", &["Hide the hint"]).await?;
-        ensure!(hint.len() > title.len(), "{hint}");
-        page.click("raft-tab-task").await?;
-        page.expect_text("raft-text", &["Stage 2", "prevLogTerm"]).await.map(drop)
     })
     .await
 }

@@ -24,4 +24,5 @@ mod invalid_files;
 mod playback;
 mod figures;
 mod jobs;
+mod own_raft;
 mod student_ids;

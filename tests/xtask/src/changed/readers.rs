@@ -97,7 +97,7 @@ pub const EXTRA_READERS: &[Row] = &[
     (&["core/tests/tier-keys.yaml"], &["tests/e2e/module.rs"]),
     (
         &["core/checkers/laboratory/tests/nodes"],
-        &["core/tests/suite/test_cli.rs", "tests/e2e/own_raft.rs"],
+        &["core/tests/suite/test_cli.rs", "tests/e2e/own_raft.rs", "web"],
     ),
     (
         &["core/checkers/laboratory/tests/nodes", "core/checkers/quickjs/tests"],
