@@ -235,6 +235,7 @@ impl Page {
     }
 
     fn tick(&mut self, ms: f64, panel_pause_ms: f64) {
+        self.modes.tick(ms, &mut self.common);
         let result = self.clock.tick(ms, panel_pause_ms, &mut self.common);
         match result {
             TickResult::Unchanged => {}
