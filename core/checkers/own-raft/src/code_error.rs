@@ -41,10 +41,14 @@ pub enum CodeErrorKind {
     UnclosedBracket,
     /// The closing bracket `error` has no partner.
     UnopenedBracket,
+    /// A condition has `=` in a place where that is a syntax error.
+    AssignedCondition,
     /// The file is larger than [`limits::SOURCE_BYTES`].
     SourceTooLarge,
     /// The name `error` is used but not declared.
     Undeclared,
+    /// The local constant `error` was assigned.
+    Constant,
     /// The handler `error` was needed but is not a function.
     MissingHandler,
     /// The file imports or exports, by the word `error`.
@@ -122,6 +126,10 @@ impl CodeError {
                 "Your code has a syntax error: the {error} on this line closes nothing. Remove it, or add the missing opening bracket before it.",
                 "你的代码有语法错误：这一行的 {error} 没有对应的左括号。请删除它，或在前面补上左括号。"
             ),
+            CodeErrorKind::AssignedCondition => text!(
+                "Your code has a syntax error: the condition on this line assigns with =. Write === to compare.",
+                "你的代码有语法错误：这一行的条件用了赋值号 =。比较请写 ===。"
+            ),
             CodeErrorKind::SourceTooLarge => text!(
                 "Your file is larger than the limit of {source_kb} kB.",
                 "你的文件超过了 {source_kb} kB 的上限。"
@@ -129,6 +137,10 @@ impl CodeError {
             CodeErrorKind::Undeclared => text!(
                 "The name {error} is not declared. Check its spelling, or declare it with let or const inside the function.",
                 "名称 {error} 没有声明。请检查拼写，或在函数内用 let 或 const 声明它。"
+            ),
+            CodeErrorKind::Constant => text!(
+                "Your code assigns to {error}, which is a constant. Declare it with let instead of const.",
+                "你的代码给常量 {error} 赋了值。请把它的声明从 const 改为 let。"
             ),
             CodeErrorKind::MissingHandler => text!(
                 "The function {error} is missing. Declare it at the top level of your file.",

@@ -8,7 +8,7 @@ use crate::{CodeError, CodeErrorKind, Program, Trace, limits};
 use std::{cell::Cell, rc::Rc};
 
 /// The modules of the harness. Each imports only from those before it.
-const HARNESS_MODULES: [&str; 12] = [
+const HARNESS_MODULES: [&str; 13] = [
     include_str!("javascript/lines.js"),
     include_str!("javascript/brackets.js"),
     include_str!("javascript/errors.js"),
@@ -17,6 +17,7 @@ const HARNESS_MODULES: [&str; 12] = [
     include_str!("javascript/sharing.js"),
     include_str!("javascript/host.js"),
     include_str!("javascript/source.js"),
+    include_str!("javascript/culprits.js"),
     include_str!("javascript/globals.js"),
     include_str!("javascript/loops.js"),
     include_str!("javascript/trace.js"),

@@ -44,6 +44,8 @@ pub struct Trace {
     pub reads: Vec<Read>,
     /// Each string with which the file compares a value anywhere, and its line.
     pub compared_words: Vec<(String, u32)>,
+    /// The line of a condition that assigns with `=`, if the call would end otherwise with `===`.
+    pub assigned_condition: Option<u32>,
 }
 
 /// A read of a field of the node, the message or the saved value.

@@ -11,7 +11,7 @@
 //! | `cluster` | the replicas, which check the rules after each call |
 //! | `clock`, `progress`, `stall` | steps by their due times, the check of progress, and why it failed |
 //! | `moves`, `walk`, `search` | random walks, and their shortening |
-//! | `blame`, `spelling`, `clues`, `summary`, `recording` | the report of a failure |
+//! | `blame`, `spelling`, `clues`, `diagnosis`, `summary`, `recording` | the report of a failure |
 //! | `free_run` | the student's own run |
 //! | `reports` | the rules about states, for a Maelstrom program that reports its state |
 
@@ -36,6 +36,7 @@ mod search;
 mod blame;
 mod spelling;
 mod clues;
+mod diagnosis;
 mod summary;
 mod recording;
 mod free_run;

@@ -92,6 +92,17 @@ export function explain(thrown) {
   return codeError("exception", `${thrown.name}: ${message}`, lines[0], callers);
 }
 
+/** Returns the `CodeError` with which `action` fails, if it does. @param {() => void} action */
+export function errorOf(action) {
+  student.refusal = undefined;
+  try {
+    action();
+    return undefined;
+  } catch (thrown) {
+    return explain(thrown);
+  }
+}
+
 /** @param {string} name */
 function kindOfUnknownName(name) {
   if (MODULE_NAMES.includes(name)) return "module";

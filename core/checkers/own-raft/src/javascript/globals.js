@@ -1,5 +1,6 @@
 // Keeps state out of the top level of the student's file, and names the variable that held it.
-import { codeError, explain, student } from "./errors.js";
+import { lineOfAssignment } from "./culprits.js";
+import { codeError, errorOf, student } from "./errors.js";
 import { COMMENT_OR_STRING, lineOfName, lineText } from "./lines.js";
 import { builtIns, collectObjects } from "./realm.js";
 import { compile, identifiersOf } from "./source.js";
@@ -66,13 +67,15 @@ export function isStateless(objects, source) {
  * @param {string} name @param {string[]} names @param {Run} run
  */
 export function explainAssignment(name, names, run) {
-  // As a constant, the variable makes the assignment throw, which gives its line.
+  // As a constant, the variable makes the assignment throw, which gives about its line.
   const declaration = new RegExp(`\\b(?:let|var)\\s+${RegExp.escape(name)}(?![\\w$])(\\s*=)?`, "g");
   for (const match of student.source.matchAll(declaration)) {
     const constant = match[0].replace(/let|var/, "const") + (match[1] ? "" : " = undefined");
     const source = student.source.slice(0, match.index) + constant + student.source.slice(match.index + match[0].length);
     const error = errorOf(() => run(compile(source, names)()));
-    if (error?.error === `TypeError: '${name}' is read-only`) return codeError("global", name, error.line);
+    if (error?.error === `TypeError: '${name}' is read-only`) {
+      return codeError("global", name, lineOfAssignment(name, error.line ?? 1, names, run) ?? error.line);
+    }
   }
 
   return codeError("global", name, lineOfName(name, 1));
@@ -110,17 +113,6 @@ export function explainBuiltInWrite(error) {
 
 function rejectWrite() {
   throw new TypeError("the collection is read-only");
-}
-
-/** @param {() => void} action */
-function errorOf(action) {
-  student.refusal = undefined;
-  try {
-    action();
-    return undefined;
-  } catch (thrown) {
-    return explain(thrown);
-  }
 }
 
 /** Returns a text that changes whenever the contents of `value` do. @type {(value: any, depth: number) => string} */

@@ -14,7 +14,7 @@ const STATEMENT_LINES_MAX = 12;
 
 /** The file's lines. @type {string[]} */
 let sourceLines = [];
-/** The file's lines without comments and strings. @type {string[]} */
+/** The file's lines with blanks for comments, and a 0 and blanks for strings. @type {string[]} */
 let codeLines = [];
 /** For each line, the line on which its statement begins. @type {number[]} */
 let statementLines = [];
@@ -40,10 +40,17 @@ export function indexLines(source) {
   }
 }
 
-/** Returns the line breaks of a comment or a string, and the code in a template's placeholders. @param {string} text */
+/**
+ * Returns blanks for a comment or a string. Its length, its line breaks and the code in a template's placeholders stay.
+ * @type {(text: string) => string}
+ */
 function blankOut(text) {
-  if (text[0] !== "`") return text.replace(/.+/g, " ");
-  return text.replace(/\$\{([^{}]*)\}|./g, (_, code) => code?.replace(COMMENT_OR_STRING, " ") ?? " ");
+  const blanks = (/** @type {string} */ part) => " ".repeat(part.length);
+  if (text[0] === "/") return text.replace(/.+/g, blanks);
+  if (text[0] !== "`") return `0${text.slice(1).replace(/.+/g, blanks)}`;
+  const keepCode = (/** @type {string} */ _, /** @type {string | undefined} */ code) =>
+    code === undefined ? " " : `  ${code.replace(COMMENT_OR_STRING, blankOut)} `;
+  return `0${text.slice(1).replace(/\$\{([^{}]*)\}|./g, keepCode)}`;
 }
 
 /** Returns the code on a line. @param {Line} line */
@@ -89,6 +96,21 @@ export function comparedWords() {
     for (const match of text.matchAll(COMPARED_WORD)) words.push([match[2], index + 1]);
   }
   return words;
+}
+
+/**
+ * Returns the matches of the global `pattern` in the code.
+ * @param {RegExp} pattern @returns {Place[]}
+ */
+export function findPlaces(pattern) {
+  const places = [];
+  let line = 1;
+  let lineEnd = codeLines[0].length;
+  for (const { 0: text, index: start } of codeLines.join("\n").matchAll(pattern)) {
+    while (start > lineEnd) lineEnd += 1 + codeLines[line++].length;
+    places.push({ text, start, line });
+  }
+  return places;
 }
 
 /**

@@ -3,11 +3,12 @@
 // One instance of the student's file serves all calls. All that its top level can reach is frozen,
 // and its variables are compared after each call. If it might still hide state, as in a closure,
 // each call is repeated in a fresh instance, and the two answers must be equal.
-import { codeError, explain, refuse, student } from "./errors.js";
+import { findBadCallee, lineOfAssignedCondition, lineOfAssignment } from "./culprits.js";
+import { codeError, errorOf, explain, refuse, student } from "./errors.js";
 import { explainAssignment, explainBuiltInWrite, explainFrozenWrite, freezeAll, isStateless } from "./globals.js";
 import { abandonHandler, hostFunctions, limits, remainsOfHandler, runHandler, serialiseNode } from "./host.js";
 import { prepareWords } from "./json.js";
-import { indexLines, lineText } from "./lines.js";
+import { indexLines } from "./lines.js";
 import { endlessLine, instantiateWithCounters } from "./loops.js";
 import { sealRealm } from "./realm.js";
 import { allowsSharing, noteWrites, serialiseAndKeep, shareRequest } from "./sharing.js";
@@ -39,7 +40,7 @@ export function perform(operation, text) {
   if (operation === 0) return call(text);
 
   reset();
-  return JSON.stringify([load, trace, countLoops, endlessLine, remainsOfHandler][operation - 1](text) ?? null);
+  return JSON.stringify([load, examine, countLoops, endlessLine, remainsOfHandler][operation - 1](text) ?? null);
 }
 
 function reset() {
@@ -153,12 +154,7 @@ function findAssignment(line) {
  */
 function diagnose(error, line) {
   reset();
-  if (error.error === "TypeError: not a function") return explainMissingMethod(error, line);
-  if (error.kind === "exception") {
-    /** @type {Run} */
-    const repeat = (instance) => run(instance, line);
-    return findAssignment(line) ?? explainFrozenWrite(error, topLevelNames, instantiate, repeat);
-  }
+  if (error.kind === "exception") return findAssignment(line) ?? explainException(error, line);
 
   // The node is checked after the handler has returned, so only a trace has the line.
   const field = /^node\.([^.[ ]+)/.exec(error.error)?.[1];
@@ -170,32 +166,46 @@ function diagnose(error, line) {
 }
 
 /**
- * Returns the `error` of calling something that is no function, with its name if that can be told.
- * @param {CodeError} error @param {string} line
+ * Returns the exception `thrown` of the call `line` with its true line, and with the name of what could not be called or assigned.
+ * @param {CodeError} thrown @param {string} line
  */
-function explainMissingMethod(error, line) {
-  const calls = [...lineText(error.line).matchAll(/([\w$.]*\.([\w$]+))\s*\(/g)];
-  const missing = trace(line).reads.findLast((read) => read.value === undefined)?.path.at(-1);
-  const isUnknown = (/** @type {RegExpExecArray} */ call) => {
-    const owner = /** @type {any} */ (globalThis)[call[1].slice(0, -call[2].length - 1)];
-    return owner !== undefined && typeof owner[call[2]] !== "function";
-  };
+function explainException(thrown, line) {
+  /** @type {Run} */
+  const repeat = (instance) => run(instance, line);
 
-  // A method of arrays fails in the same way if its argument is no function.
-  const isOnlyCall = calls.length === 1 && !(calls[0][2] in []) && lineText(error.line).match(/[\w$]\(/g)?.length === 1;
-  const call = calls.find((candidate) => candidate[2] === missing) ?? calls.find(isUnknown) ?? (isOnlyCall ? calls[0] : undefined);
-  return call ? { ...error, error: `TypeError: ${call[1]} is not a function` } : error;
+  const variable = /^TypeError: '(.+)' is read-only$/.exec(thrown.error)?.[1];
+  const assignedAt = variable && lineOfAssignment(variable, thrown.line ?? 1, topLevelNames, repeat);
+  if (assignedAt) return codeError(topLevelNames.includes(variable) ? "global" : "constant", variable, assignedAt, thrown.callers);
+
+  const write = explainFrozenWrite(thrown, topLevelNames, instantiate, repeat);
+  if (write !== thrown) return write;
+
+  const marked = errorOf(() => repeat(instantiateWithMarks()));
+  const error = marked?.error === thrown.error ? marked : thrown;
+  const callee = error.error === "TypeError: not a function" && error.line && findBadCallee(error.line, topLevelNames, repeat);
+  return callee ? codeError("exception", `TypeError: ${callee} is not a function`, error.line, error.callers) : error;
+}
+
+/** Returns the `Trace` of the call `line`. @param {string} line */
+function examine(line) {
+  const assignedCondition = lineOfAssignedCondition(topLevelNames, (instance) => run(instance, line));
+  reset();
+  return { ...trace(line), assigned_condition: assignedCondition };
 }
 
 /** @param {string} line */
 function trace(line) {
+  return traceCall(instantiateWithMarks(), JSON.parse(line));
+}
+
+function instantiateWithMarks() {
   try {
     instantiateMarked ??= compile(markStatements(student.source), topLevelNames);
   } catch {
     // A mark has landed where no statement may stand.
     instantiateMarked = instantiate;
   }
-  return traceCall(instantiateMarked(), JSON.parse(line));
+  return instantiateMarked();
 }
 
 /** Repeats the call `line` for `endlessLine`, or only the top level if `line` is empty. @param {string} line */

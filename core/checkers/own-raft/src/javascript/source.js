@@ -7,6 +7,7 @@ import { evaluate } from "./realm.js";
 export const HANDLERS = ["start", "onTimer", "onMessage", "onCommand"];
 const IDENTIFIER = /[\p{ID_Start}$_][\p{ID_Continue}$]*/gu;
 const ASYNC_KEYWORD = /(?<![.\w$])async(?=[ \t]*[(*]|[ \t]+[\p{ID_Start}$_[])/gu;
+const ASSIGNMENT_IN_TEST = /(?:&&|\|\|)[^=]*[^=!<>]=(?![=>])/;
 const DYNAMIC_IMPORT = /(?<![.\w$])import(?=\s*\()/g;
 
 /**
@@ -24,6 +25,8 @@ export function checkSyntax(source) {
     const keyword = /(?:^|;)\s*(import|export)\b/.exec(lineText(error.line))?.[1];
     if (keyword) refuse("module", keyword, error.line);
     if (/\bawait\s/.test(lineText(error.line))) refuse("asynchronous", "await", error.line);
+    // Unlike `if (a = b)`, `if (c && a = b)` is no valid code.
+    if (/invalid assignment/.test(error.error) && ASSIGNMENT_IN_TEST.test(lineText(error.line))) refuse("assigned_condition", "", error.line);
 
     // An open quote or comment hides brackets, and the parser names it well.
     const unpaired = error.kind === "exception" && !/string|regexp|comment/.test(error.error) && findUnpairedBracket();

@@ -14,12 +14,15 @@ const FIELDS_MAX = 40;
 const NativeProxy = Proxy;
 
 /**
- * Returns `source` with a call at the start of each condition and declaration. QuickJS notes its
- * position only at some operations, and would give their reads the line of the statement before.
+ * Returns `source` with a call at the start of each condition, declaration, iterated and returned value. QuickJS
+ * notes its position only at some operations, and would give their reads and errors the line of the statement before.
  * @param {string} source
  */
 export function markStatements(source) {
-  return source.replace(/^[ \t}]*(?:else )?(?:if|switch|while) ?\(/gm, "$&isNaN(), ").replace(/^[ \t]+(?=(?:const|let) )/gm, "$&;isNaN();");
+  return source
+    .replace(/^[ \t}]*(?:else )?(?:if|switch|while) ?\(|^[ \t]+return +(?=[\w$!([{])/gm, "$&isNaN(), ")
+    .replace(/^[ \t]+for ?\((?:const|let) [\w$]+ of /gm, "$&!isNaN() ? 0 : ")
+    .replace(/^[ \t]+(?=(?:const|let) )/gm, "$&;isNaN();");
 }
 
 /**

@@ -7,6 +7,8 @@ type Run = (instance: Instance) => string;
 type OnEffect = (target: string, key: string) => void;
 type OnRead = (object: any, path: string[]) => void;
 type Observer = { arguments: any[]; onEffect: OnEffect };
+/** A piece of the file's code, with its offset and its first line. */
+type Place = { text: string; start: number; line: number };
 type Read = { path: string[]; line: number; statement: number; value?: string; fields?: string[] };
 type WriteNode = (node: any, bytesMax: number) => string;
 /** A node with its JSON, and for each field the key, the value and the part of the JSON. */

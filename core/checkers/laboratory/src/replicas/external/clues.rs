@@ -10,7 +10,7 @@ use serde_json::{Map, Value};
 use switchyard_base::hint::truncate_for_message;
 use switchyard_diagram::{Text, text};
 use switchyard_own_raft::{
-    Change, Clue, CodeErrorKind, MessageKind, Read, Role, Rule, Statement, Timer, Trace,
+    Change, Clue, CodeErrorKind, CodeLine, MessageKind, Read, Role, Rule, Statement, Timer, Trace,
 };
 
 /// The number of a run's last calls that are traced.
@@ -62,21 +62,36 @@ impl<'a> Evidence<'a> {
         clues
     }
 
+    /// Returns the first condition that has changed the course of the run by assigning with `=`.
+    pub fn assigned_condition(&self) -> Option<CodeLine> {
+        let mut traces = self.traces.iter().rev();
+        let (position, number) =
+            traces.find_map(|(position, trace)| Some((*position, trace.assigned_condition?)))?;
+
+        let Text { en, zh } = self.cluster.describe_time(position);
+        let name = &self.cluster.names[self.cluster.calls[position].node];
+        let note = text!(
+            "{en}, this condition assigned a value on {name}. Did you mean ===?",
+            "{zh}，这个条件在 {name} 上进行了赋值。你想写的是 === 吗？"
+        );
+        Some(CodeLine { number, callers: Vec::new(), note })
+    }
+
     /// Adds to `clues` an earlier broken rule, what the last step did not find, and where its inputs
-    /// come from.
-    pub fn add_context(&self, clues: &mut Vec<Clue>) {
+    /// come from. `blamed_line` is the line that the report names.
+    pub fn add_context(&self, clues: &mut Vec<Clue>, blamed_line: Option<u32>) {
+        if self.finding.rule == Rule::ValidCode {
+            return self.add_context_of_error(clues, blamed_line);
+        }
         clues.extend(self.earlier_delay());
         let Some((position, trace)) = self.last_trace() else { return };
 
-        // Code may well ask for an entry or a peer's value that is not there, unless it then fails.
-        let has_failed = self.finding.rule == Rule::ValidCode;
-        let missing = trace.reads.iter().filter(|read| read.value.is_none());
-        for read in missing.filter(|read| has_failed || !self.is_computed(read)).take(SLIPS_MAX) {
-            let meant = similar_word(key_of(read), &read.fields);
-            add(clues, self.missing_field(position, read, meant));
-        }
-
-        for clue in self.input_origin(position).into_iter().chain(self.assignments(position, trace))
+        // Code may well ask for an entry or a peer's value that is not there.
+        let missing = trace.reads.iter().filter(|it| it.value.is_none() && !self.is_computed(it));
+        self.add_missing_fields(clues, position, missing);
+        let reads: Vec<_> = trace.reads.iter().collect();
+        for clue in
+            self.input_origin(position).into_iter().chain(self.assignments(position, &reads))
         {
             add(clues, clue);
         }
@@ -110,6 +125,58 @@ impl<'a> Evidence<'a> {
 
         statements.truncate(STATEMENTS_MAX);
         statements
+    }
+
+    /// Adds to `clues` only what has led to the failure of the statement on `line`, because the first
+    /// clue stands beside the error as its explanation.
+    fn add_context_of_error(&self, clues: &mut Vec<Clue>, line: Option<u32>) {
+        if self.finding.code_error().is_some_and(|error| !may_come_from_value(error.kind)) {
+            return;
+        }
+
+        if let Some((position, trace)) = self.last_trace() {
+            let is_involved = |it: &&Read| line == Some(it.line) || line == Some(it.statement);
+            let involved: Vec<_> = trace.reads.iter().filter(is_involved).collect();
+            if let Some(clue) = self.called_value(position, &involved) {
+                return add(clues, clue);
+            }
+
+            let missing = trace.reads.iter().rev().filter(|read| read.value.is_none());
+            self.add_missing_fields(clues, position, missing);
+            let reads_input = involved.iter().any(|read| read.path[0] != "node");
+            let origin = self.input_origin(position).filter(|_| reads_input);
+            for clue in origin.into_iter().chain(self.assignments(position, &involved)) {
+                add(clues, clue);
+            }
+        }
+        clues.extend(self.earlier_delay());
+    }
+
+    /// Returns the value among `reads` that the failed call at `position` has taken for a function.
+    fn called_value(&self, position: usize, reads: &[&Read]) -> Option<Clue> {
+        let callee = self.finding.code_error()?.error.strip_suffix(" is not a function")?;
+        let (_, key) = callee.rsplit_once('.')?;
+        let read = reads.iter().rfind(|read| key_of(read) == key)?;
+        let (path, value) = (path_of(read), read.value.as_ref()?);
+
+        let Text { en, zh } = self.cluster.describe_time(position);
+        let note = text!(
+            "{en}, this line called {path}, which is the value {value}. Leave out the parentheses after it.",
+            "{zh}，这一行把 {path} 当作函数调用，而它的值是 {value}。请去掉它后面的括号。"
+        );
+        Some(Clue { line: Some(read.line), note })
+    }
+
+    fn add_missing_fields<'r>(
+        &self,
+        clues: &mut Vec<Clue>,
+        position: usize,
+        reads: impl Iterator<Item = &'r Read>,
+    ) {
+        for read in reads.take(SLIPS_MAX) {
+            let meant = similar_word(key_of(read), &read.fields);
+            add(clues, self.missing_field(position, read, meant));
+        }
     }
 
     /// Returns the trace of the call that broke the rule, unless no single one did.
@@ -279,11 +346,11 @@ impl<'a> Evidence<'a> {
         Some(Clue { line: Some(line), note })
     }
 
-    /// Returns the earlier assignments to the fields that the call at `last` read last.
-    fn assignments(&self, last: usize, trace: &Trace) -> Vec<Clue> {
+    /// Returns the earlier assignments to the last fields among the `reads` of the call at `last`.
+    fn assignments(&self, last: usize, reads: &[&Read]) -> Vec<Clue> {
         let node = self.cluster.calls[last].node;
         let mut clues = Vec::new();
-        for read in trace.reads.iter().rev() {
+        for read in reads.iter().rev() {
             // The summaries of the steps already tell the term and the role.
             let [root, field, ..] = &read.path[..] else { continue };
             if root != "node" || field == "term" || field == "role" {
@@ -329,6 +396,20 @@ fn is_traceable(call: &Call) -> bool {
             CodeErrorKind::EndlessLoop | CodeErrorKind::Recursion | CodeErrorKind::Memory
         )
     })
+}
+
+/// Returns whether an error of this `kind` can be due to a value that another line has produced.
+fn may_come_from_value(kind: CodeErrorKind) -> bool {
+    use CodeErrorKind as Kind;
+    matches!(
+        kind,
+        Kind::Exception
+            | Kind::NotJson
+            | Kind::TooLarge
+            | Kind::Receiver
+            | Kind::TimerRange
+            | Kind::NothingSaved
+    )
 }
 
 /// Adds `clue`, unless there is one about its line.

@@ -1,17 +1,15 @@
 //! Turns the calls of a cluster into the plain data that the page and the command line show.
 
-use super::blame::{Blamed, find_line};
 use super::call::{Call, Input};
 use super::clock::Times;
 use super::clues::Evidence;
 use super::cluster::Cluster;
+use super::diagnosis::{Diagnosis, diagnose};
 use super::message::Message as SentMessage;
 use super::search::FailedRun;
 use super::summary::{Arrival, summarise};
 use std::collections::BTreeMap;
-use switchyard_own_raft::{
-    Cause, CodeLine, Event, Failure, Message, MessageKind, Run, Schedule, Timer,
-};
+use switchyard_own_raft::{Cause, Event, Failure, Message, MessageKind, Run, Schedule, Timer};
 
 /// Describes `run`, which the search found after this number of `walks`.
 pub(super) fn to_failure(run: &FailedRun, walks: u32) -> Failure {
@@ -19,24 +17,13 @@ pub(super) fn to_failure(run: &FailedRun, walks: u32) -> Failure {
     let finding = run.finding();
     let step_count = progress.map_or(cluster.steps.len(), |progress| progress.step_count);
 
-    // A likely slip says more than the function in which some statement is missing.
     let evidence = Evidence::gather(cluster, finding);
-    let mut clues = evidence.slips();
-    let blamed = cluster.calls.len().checked_sub(1).and_then(|it| find_line(cluster, it, finding));
-    let line = match (blamed, clues.first().and_then(|clue| clue.line)) {
-        (Some(Blamed::Statement(line)), _) | (Some(Blamed::Function(line)), None) => Some(line),
-        (_, Some(number)) => {
-            Some(CodeLine { number, callers: Vec::new(), note: clues[0].note.clone() })
-        }
-        (None, None) => None,
-    };
-    evidence.add_context(&mut clues);
-    clues.retain(|clue| line.as_ref().is_none_or(|line| line.note != clue.note));
+    let Diagnosis { headline, line, clues } = diagnose(cluster, finding, &evidence);
 
     Failure {
         stage: cluster.stage,
         rule: finding.rule,
-        headline: finding.headline.clone(),
+        headline,
         node: finding.node,
         field: finding.field().map(str::to_owned),
         index: finding.index,

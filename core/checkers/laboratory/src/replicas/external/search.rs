@@ -294,7 +294,8 @@ fn find_remark(call: &Call) -> Option<Remark> {
 }
 
 fn reaches_engine_limit(finding: &Finding) -> bool {
-    finding.code_error().is_some_and(|error| error.kind != CodeErrorKind::Exception)
+    let is_thrown = |kind| matches!(kind, CodeErrorKind::Exception | CodeErrorKind::Constant);
+    finding.code_error().is_some_and(|error| !is_thrown(error.kind))
 }
 
 /// Repeats the calls of `cluster` at `positions`. Returns the run up to the first one whose answer

@@ -1,6 +1,6 @@
 //! An ordinary programming mistake is reported with what is needed to mend it.
 
-use super::{CORRECT, Edit, blamed_line, edit, failure, test};
+use super::{CORRECT, Edit, assert_passes, blamed_line, edit, failure, test};
 use switchyard_own_raft::{Failure, Stage};
 
 fn failure_of(edits: &[Edit]) -> (String, Failure) {
@@ -37,6 +37,58 @@ fn a_misspelt_name_is_given_with_the_one_that_was_meant() {
     assert_named(("!== \"candidate\"", "!== \"Candidate\""), "Did you mean \"candidate\"?");
     assert_named(("=== \"RequestVoteReply", "=== \"VoteResponse"), "mean \"RequestVoteReply\"?");
     assert_named(("node.votes.push(", "node.votes.add("), "Did you mean push?");
+}
+
+#[test]
+fn an_assignment_in_a_condition_is_the_only_line_that_is_named() {
+    let slips = [
+        ("message.type === \"RequestVote\")", "message.type = \"RequestVote\")"),
+        ("if (name === ", "if (name = "),
+        ("if (node.role === ", "if (node.role = "),
+        ("if (index === 0)", "if (index = 0)"),
+        ("(request.lastLogTerm === lastTerm", "(request.lastLogTerm = lastTerm"),
+    ];
+    for slip in slips {
+        let (source, failure) = failure_of(&[slip]);
+        assert!(blamed_line(&source, &failure).contains(slip.1), "{slip:?}: {:?}", failure.line);
+        let cause = format!("The condition on line {} assigns", failure.line.unwrap().number);
+        assert!(failure.headline.en.starts_with(&cause), "{}", failure.headline.en);
+        assert_eq!(failure.clues, [], "{slip:?}");
+    }
+}
+
+#[test]
+fn an_assignment_that_is_meant_or_has_no_effect_is_not_blamed() {
+    let bug = ("  if (!reply.voteGranted) return;\n", "");
+    let meant = [
+        "let peer;\n  const peers = [...node.peers];\n  while (peer = peers.shift()) {",
+        "if ((node.hasStood = true)) for (const peer of node.peers) {",
+        "if (node.role = \"candidate\") for (const peer of node.peers) {",
+    ];
+    for head in meant {
+        let edited = format!("{head}\n    send(peer, {{");
+        let rewrite = ("for (const peer of node.peers) {\n    send(peer, {", edited.as_str());
+        assert_passes(head, &edit(CORRECT, &[rewrite]), Stage::Election, 5);
+
+        let (source, failure) = failure_of(&[rewrite, bug]);
+        assert_eq!(blamed_line(&source, &failure), "node.role = \"leader\";", "{head}");
+    }
+}
+
+#[test]
+fn the_clues_of_an_exception_are_about_its_statement() {
+    let call = ("node.votes.length)", "node.votes.length())");
+    assert_named(call, "called node.votes.length, which is the value 2");
+    let (_, failure) = failure_of(&[call]);
+    assert!(failure.headline.en.ends_with("node.votes.length is not a function"));
+    assert_eq!(failure.clues.len(), 1, "{:?}", failure.clues);
+
+    for statement in ["isFree = request.term > 0;", "null.term = 1;"] {
+        let block = format!("if (voteGranted) {{\n    {statement}");
+        let (source, failure) = failure_of(&[("if (voteGranted) {", &block)]);
+        assert_eq!(blamed_line(&source, &failure), statement);
+        assert_eq!(failure.clues, [], "{statement}");
+    }
 }
 
 #[test]
