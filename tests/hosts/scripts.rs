@@ -92,8 +92,8 @@ fn stateful_random_scripts_give_the_same_trace_after_rewinding() {
 #[wasm_bindgen_test(unsupported = test)]
 fn a_script_error_stops_the_run_at_the_same_event_and_names_its_line() {
     let queue = FAULTY_STATEMENTS.map(|line| (Role::Queue, "key(task, now)", "0", line));
-    let balance =
-        [r#""w9""#, "nodes[7]"].map(|line| (Role::Balance, "pick(task, nodes)", "nodes[0]", line));
+    let balance = [r#""w9""#, "nodes[7]", "nodes.length", "nodes.size()", "task.work.seconds"]
+        .map(|line| (Role::Balance, "pick(task, nodes)", "nodes[0]", line));
     let mut actual = String::new();
     for (role, function, valid_result, line) in queue.into_iter().chain(balance) {
         let message = script_error(

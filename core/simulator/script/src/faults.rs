@@ -26,6 +26,16 @@ const PYTHON_KEYWORDS: [(&str, &str); 7] = [
 const SUGGESTED_FUNCTIONS: &str = "abs,min,max,sqrt,exp,ln,log2,log10,sin,cos,pow,floor,ceil,round,to_int,to_float,\
     random,param,len,is_empty,push,pop,shift,remove,contains,get,keys,values,filter,map,sort,starts_with,to_string";
 
+/// Names from other languages, each with the function that does the same here.
+const FUNCTION_SYNONYMS: [(&str, &str); 6] = [
+    ("length", "len"),
+    ("size", "len"),
+    ("count", "len"),
+    ("append", "push"),
+    ("includes", "contains"),
+    ("has", "contains"),
+];
+
 const POWER_ADVICE: Phrase = phrase!("a power is written pow(x, y)", "乘方写作 pow(x, y)");
 pub const NESTED_TOO_DEEPLY: Phrase =
     phrase!("lists and maps are nested too deeply", "列表和映射嵌套过深");
@@ -58,6 +68,30 @@ pub fn word_tokens(text: &str) -> impl Iterator<Item = &str> {
     text.lines()
         .flat_map(|line| strip_comment(line).split(|c: char| !c.is_alphanumeric() && c != '_'))
         .filter(|word| !word.is_empty())
+}
+
+/// Returns the one of `functions` that the unknown `name` probably means.
+fn likely_function<'a>(name: &str, functions: &[&'a str]) -> Option<&'a str> {
+    let synonym = FUNCTION_SYNONYMS.iter().find(|(other, _)| *other == name);
+    synonym.map(|(_, function)| *function).or_else(|| nearest_word(name, functions))
+}
+
+/// Reports a field of a value that is no record. Rhai's `text` has the field and the value's type
+/// between single quotes.
+fn unknown_field(text: &str) -> Option<ScriptError> {
+    let mut quoted = text.strip_prefix("Unknown property ")?.split('\'').skip(1).step_by(2);
+    let (name, kind) = (truncate_for_message(quoted.next()?), quoted.next()?);
+    let message = match kind {
+        "array" => message!("a list has no field {name:?}", "列表没有字段“{name}”"),
+        _ => message!(
+            "a value of the type {kind} has no field {name:?}",
+            "{kind} 类型的值没有字段“{name}”"
+        ),
+    };
+
+    let functions: Vec<_> = SUGGESTED_FUNCTIONS.split(',').collect();
+    let call = likely_function(&name, &functions).map(|function| format!("{function}()"));
+    Some(script_error(0, message).with_suggestion(&name, call.as_deref()))
 }
 
 fn with_position(position: Position, mut fault: ScriptError) -> ScriptError {
@@ -289,6 +323,7 @@ impl ScriptSource<'_> {
                 )
             }
             Error::ErrorFunctionNotFound(signature, _) => self.unknown_function(signature),
+            Error::ErrorDotExpr(text, _) if let Some(fault) = unknown_field(text) => fault,
             Error::ErrorArithmetic(..) => script_error(
                 0,
                 message!("a whole number overflows, or is divided by 0", "整数溢出或除以 0"),
@@ -353,7 +388,7 @@ impl ScriptSource<'_> {
                 0,
                 message!("there is no function {:?}", "没有函数“{}”", truncate_for_message(name)),
             )
-            .with_suggestion(name, nearest_word(name, &function_names))
+            .with_suggestion(name, likely_function(name, &function_names))
         }
     }
 }
