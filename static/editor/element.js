@@ -11,6 +11,7 @@ import { EditorView, highlightActiveLine, highlightActiveLineGutter, highlightSp
 import { keys } from "./keys.js";
 import { language } from "./languages.js";
 import { marks, showMark } from "./marks.js";
+import { overtyping } from "./overtyping.js";
 import { styles } from "./styles.js";
 import { wrapping } from "./wrapping.js";
 
@@ -71,7 +72,7 @@ class Editor extends HTMLElement {
   #extensions() {
     return [
       this.#settings.of(this.#readSettings()),
-      [keys(), history(), search({ top: true }), closeBrackets(), indentOnInput()],
+      [keys(), history(), search({ top: true }), closeBrackets(), indentOnInput(), overtyping],
       [styles, wrapping, marks, lineNumbers(), bracketMatching()],
       [highlightActiveLine(), highlightActiveLineGutter(), highlightSpecialChars()],
       EditorView.updateListener.of((update) => this.#report(update)),

@@ -1,13 +1,15 @@
-// Finds the first syntax error in JavaScript, and the place at which it was probably made. Acorn parses the text, because
-// CodeMirror's own parser is made for highlighting: it refuses some valid code, such as `const { a = 1 } = b`.
+// Finds the first syntax error in JavaScript, and the place at which it was probably made, or else an assignment that serves as a
+// condition. Acorn parses the text, because CodeMirror's own parser is made for highlighting: it refuses some valid code, such as
+// `const { a = 1 } = b`.
 import { parse, tokenizer } from "acorn";
+import { findAssignedCondition } from "./assigned-condition.js";
 
 /** @typedef {import("@codemirror/state").Text} Text */
-/** @typedef {{from: number, to: number, phrase: "unclosed" | "unexpected" | "missing" | "redeclared" | "full-width"}} Problem */
+/** @typedef {{from: number, to: number, phrase: "unclosed" | "unexpected" | "missing" | "redeclared" | "full-width" | "assigned"}} Problem */
 /** @typedef {{kind: string, from: number}} Bracket */
 
 /** @type {import("acorn").Options} */
-const OPTIONS = { ecmaVersion: "latest", allowReturnOutsideFunction: true };
+const OPTIONS = { ecmaVersion: "latest", allowReturnOutsideFunction: true, preserveParens: true };
 /** The punctuation that a Chinese input method types in the place of ASCII. */
 const FULL_WIDTH = /^[，；：（）｛｝【】“”‘’。、！？＝《》]/;
 const CLOSERS = new Map([["(", ")"], ["[", "]"], ["{", "}"], ["${", "}"]]);
@@ -18,8 +20,10 @@ const CLOSERS = new Map([["(", ")"], ["[", "]"], ["{", "}"], ["${", "}"]]);
  */
 export function findProblem(doc) {
   try {
-    parse(doc.toString(), OPTIONS);
-    return null;
+    const assignment = findAssignedCondition(parse(doc.toString(), OPTIONS));
+    if (!assignment) return null;
+    const from = doc.toString().lastIndexOf("=", assignment.right.start - 1);
+    return { from, to: from + 1, phrase: "assigned" };
   } catch (error) {
     const { message, pos } = /** @type {SyntaxError & {pos?: number}} */ (error);
     return pos === undefined ? null : explain(doc, message, pos);
@@ -37,6 +41,9 @@ function explain(doc, message, from) {
   const to = from + (rest.match(/^(\w{1,30}|[=!<>&|]{1,3}|.)/u)?.[0].length ?? 0);
   if (FULL_WIDTH.test(rest)) return { from, to, phrase: "full-width" };
   if (message.includes("already been declared")) return { from, to, phrase: "redeclared" };
+  // In `a === b && c = d`, the parser blames all that stands before the `=`.
+  const test = message.startsWith("Assigning to rvalue") && doc.sliceString(from).match(/^[^;{}]*?(?:&&|\|\|)[^;{}]*?[^=!<>]=(?![=>])/);
+  if (test) return { from: from + test[0].length - 1, to: from + test[0].length, phrase: "assigned" };
   if (message.startsWith("Unterminated")) {
     // For a template and a regular expression, the position is after the opening character.
     const start = /template|regular/.test(message) ? from - 1 : from;

@@ -1,7 +1,7 @@
 //! Tests of the field for code: CodeMirror's help with typing, the plain text area that serves
 //! without it, and the layout around a student's Raft.
 
-use anyhow::Result;
+use anyhow::{Context, Result, ensure};
 use fantoccini::key::Key;
 use serde_json::json;
 use switchyard_support::Edited as _;
@@ -10,6 +10,7 @@ use crate::accessibility::{axe_source, check_accessibility};
 use crate::harness::{Page, with_page, with_page_under};
 
 const STARTER: &str = include_str!("../../static/own-raft/raft.js");
+const CORRECT: &str = include_str!("../../core/checkers/laboratory/tests/nodes/correct.js");
 /// Script that keeps the page from loading CodeMirror, until `releaseEditor()` is called.
 const HOLD_BACK_EDITOR: &str = "
     const append = Node.prototype.appendChild;
@@ -45,6 +46,29 @@ async fn complete(page: &Page, start: &str, label: &str) -> Result<()> {
     // CodeMirror ignores keys for 75 ms after it has opened the list.
     tokio::time::sleep(std::time::Duration::from_millis(100)).await;
     page.press(&[Key::Enter]).await
+}
+
+/// Enters `text` as an input method does, and checks that the page leaves the composition alone.
+async fn compose(page: &Page, text: &str) -> Result<()> {
+    // The page announces a text of its own by `change`.
+    let record = "
+        window.heard = [];
+        for (const name of ['compositionstart', 'compositionend', 'change'])
+          document.addEventListener(name, () => heard.push(name), true)";
+    page.evaluate::<()>(record, Vec::new()).await?;
+
+    for spelling in ["r", "ren", "ren'qi"] {
+        let end = spelling.len();
+        let composition = json!({ "text": spelling, "selectionStart": end, "selectionEnd": end });
+        page.devtools_command("Input.imeSetComposition", composition).await?;
+    }
+    // The page checks, runs and stores a text while its writer looks for the right character.
+    tokio::time::sleep(std::time::Duration::from_secs(1)).await;
+    page.devtools_command("Input.insertText", json!({ "text": text })).await?;
+
+    let heard: Vec<String> = page.evaluate("return heard", Vec::new()).await?;
+    ensure!(heard == ["compositionstart", "compositionend"], "{heard:?}");
+    Ok(())
 }
 
 async fn check_with_axe(page: &Page, view: &str) -> Result<()> {
@@ -162,17 +186,82 @@ async fn the_plain_field_tells_the_line_and_hands_its_text_and_caret_over() -> R
 
 #[tokio::test]
 #[ignore = "with --all"]
-async fn chinese_is_composed_and_the_search_is_translated() -> Result<()> {
-    with_page("editor_chinese", async |page| {
-        open_raft(page, "// ").await?;
-        for text in ["r", "ren", "ren'qi"] {
-            let composition =
-                json!({ "text": text, "selectionStart": text.len(), "selectionEnd": text.len() });
-            page.devtools_command("Input.imeSetComposition", composition).await?;
-        }
-        page.devtools_command("Input.insertText", json!({ "text": "任期" })).await?;
-        expect_code(page, "script", "// 任期").await?;
+async fn composed_text_reaches_each_editor_and_its_draft_whole() -> Result<()> {
+    let editors = [
+        ("#raft", "script", "// "),
+        ("#write", "script", "fn key(task, now) { 0 }\n// "),
+        ("#convoy-fcfs", "editor-text", "version: 1\n# "),
+    ];
+    for has_codemirror in [true, false] {
+        with_page("editor_composition", async |page| {
+            if !has_codemirror {
+                page.add_init_script(HOLD_BACK_EDITOR).await?;
+            }
+            for (fragment, id, start) in editors {
+                let open_editor = async || {
+                    if id == "editor-text" {
+                        page.wait_for_js("the run", "one('[data-testid=time]')").await?;
+                        page.type_text("e").await?;
+                    }
+                    if has_codemirror { wait_for_editor(page, id).await } else { Ok(()) }
+                };
+                page.load(&format!("play/{fragment}")).await?;
+                open_editor().await?;
+                page.fill(id, start).await?;
 
+                compose(page, "任期𠮷").await.context(fragment)?;
+                let text = format!("{start}任期𠮷");
+                expect_code(page, id, &text).await?;
+                page.client.refresh().await?;
+                open_editor().await?;
+                expect_code(page, id, &text).await?;
+            }
+            Ok(())
+        })
+        .await?;
+    }
+    Ok(())
+}
+
+#[tokio::test]
+#[ignore = "with --all"]
+async fn an_assignment_in_a_condition_is_marked_before_and_after_a_test() -> Result<()> {
+    with_page("editor_assignment", async |page| {
+        for condition in ["a = 1", "a && (b.c = 1)", "a === 1 && b = 2"] {
+            open_raft(page, &format!("while ((a = b())) c = 1;\nif ({condition}) {{}}")).await?;
+            page.expect_text("syntax-error", &["Line 2", "==="]).await?;
+            page.wait_for_js("the mark", "one('.code-culprit')?.textContent === '='").await?;
+        }
+
+        page.fill("script", &CORRECT.edited("if (node.role === ", "if (node.role = ")).await?;
+        page.click("raft-test").await?;
+        page.expect_text("raft-verdict", &["The condition on line 46 assigns"]).await?;
+        page.expect_text("code-message", &["Line 46", "Did you mean ===?"]).await.map(drop)
+    })
+    .await
+}
+
+/// The harness fails a test in which the content security policy blocks a style.
+#[tokio::test]
+#[ignore = "with --all"]
+async fn typing_replaces_a_selection_and_a_bracket_encloses_it() -> Result<()> {
+    with_page("editor_overtyping", async |page| {
+        open_raft(page, STARTER).await?;
+        for (typed, expected) in [("1 + 2", "1 + 2"), ("(", "(1 + 2)")] {
+            page.press_with_control('a').await?;
+            page.type_text(typed).await?;
+            expect_code(page, "script", expected).await?;
+        }
+        Ok(())
+    })
+    .await
+}
+
+#[tokio::test]
+#[ignore = "with --all"]
+async fn the_search_and_the_errors_are_translated() -> Result<()> {
+    with_page("editor_chinese", async |page| {
+        open_raft(page, "// 任期").await?;
         page.click("language").await?;
         page.expect_text("raft-tab-task", &["题目"]).await?;
         page.click("script-content").await?;

@@ -29,6 +29,7 @@ texts! {
     CodeMissing: "Line $1: something is missing after “$2”.", "第 $1 行：“$2”后面缺少内容。";
     CodeRedeclared: "Line $1: “$2” is already declared.", "第 $1 行：“$2”已经声明过了。";
     CodeFullWidth: "Line $1: “$2” is not an ASCII sign. Type the plain one instead.", "第 $1 行：“$2”是全角符号，请改用英文半角符号。";
+    CodeAssigned: "Line $1: “$2” assigns a value. Compare with “===”, or add parentheses if you mean to assign.", "第 $1 行：“$2”是赋值。比较请写“===”；确实要赋值，请再加一对括号。";
 
     CodeHelpSend: "sends a message to a node", "向一个节点发送消息";
     CodeHelpSetTimer: "starts a timer, or starts it again", "启动或重置定时器";

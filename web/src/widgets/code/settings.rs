@@ -6,7 +6,7 @@ use serde_json::{Map, Value, json};
 use switchyard_view::text::{Lang, Text};
 
 /// The phrases that CodeMirror and `static/editor` look up, with their texts.
-const PHRASES: [(&str, Text); 24] = [
+const PHRASES: [(&str, Text); 25] = [
     ("Find", Text::CodeFind),
     ("Replace", Text::CodeReplacement),
     ("next", Text::CodeNext),
@@ -31,6 +31,7 @@ const PHRASES: [(&str, Text); 24] = [
     ("missing", Text::CodeMissing),
     ("redeclared", Text::CodeRedeclared),
     ("full-width", Text::CodeFullWidth),
+    ("assigned", Text::CodeAssigned),
 ];
 
 /// Returns the settings of an editor as JSON.
