@@ -6,6 +6,7 @@
 
 mod state;
 mod board;
+mod keys;
 mod view;
 
 pub use state::BeatRequest;

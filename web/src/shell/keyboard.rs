@@ -8,7 +8,7 @@ use crate::browser::{self, key_name};
 use gloo_events::{EventListener, EventListenerOptions, EventListenerPhase};
 use switchyard_view::actions::{ACTIONS, Action, find_action};
 use wasm_bindgen::JsCast;
-use web_sys::{Document, Element, KeyboardEvent};
+use web_sys::{Document, Element, Event, KeyboardEvent};
 
 /// Returns the action triggered by a key press, if any.
 pub fn action_for(event: &KeyboardEvent) -> Option<&'static Action> {
@@ -47,6 +47,11 @@ pub fn allows_shortcut(action: &Action) -> bool {
         || ["help", "palette", "language", "share", "back"].contains(&action.key)
 }
 
+/// Returns whether a key or a paste is for the page as a whole, and not for a field or a dialog.
+pub fn is_meant_for_page(event: &Event) -> bool {
+    !is_within(event, "dialog, input, textarea, [contenteditable]")
+}
+
 /// Forwards slide navigation keys to the embedding page before any control receives them. Arrow
 /// keys are not forwarded if the focused control uses them.
 pub fn forward_slide_keys(document: &Document) -> EventListener {
@@ -79,8 +84,12 @@ fn remote_control_action(name: &str) -> Option<&'static str> {
 /// Returns whether the focus is inside a dialog, in which case shortcuts must not affect the page
 /// behind it.
 fn in_dialog(event: &KeyboardEvent) -> bool {
-    let focused = event.target().and_then(|target| target.dyn_into::<Element>().ok());
-    focused.is_some_and(|focused| focused.closest("dialog").is_ok_and(|dialog| dialog.is_some()))
+    is_within(event, "dialog")
+}
+
+fn is_within(event: &Event, selector: &str) -> bool {
+    let target = event.target().and_then(|target| target.dyn_into::<Element>().ok());
+    target.is_some_and(|target| target.closest(selector).is_ok_and(|found| found.is_some()))
 }
 
 /// Returns whether the focused control handles `key` itself.

@@ -2,11 +2,11 @@
 //! style sheet animates it, and its text keeps its size at every width.
 
 use super::state::BeatRequest;
-use crate::state::{Command, Scene};
+use crate::state::{Command, Scene, filter_callback};
 use std::fmt::Write as _;
 use switchyard_diagram::svg::Area;
 use switchyard_view::beat::{Board, Piece, Target};
-use yew::{Html, classes, html};
+use yew::{Html, MouseEvent, classes, html};
 
 /// Renders `board`, with a button for each move.
 pub fn board(scene: &Scene, board: &Board) -> Html {
@@ -39,7 +39,11 @@ fn pieces(pieces: &[Piece]) -> Html {
 }
 
 fn target(scene: &Scene, target: &Target) -> Html {
-    let onclick = scene.command_callback(Command::to_mode(BeatRequest::Move(target.option)));
+    let request = BeatRequest::Move(target.option);
+    // The second click of a double click lands on a button of the next decision.
+    let onclick = filter_callback(&scene.emit, move |event: MouseEvent| {
+        (event.detail() < 2).then(|| Command::to_mode(request))
+    });
     html! {
         <div key={target.option} class="beat-option">
             <button class="beat-piece as-target" data-testid={format!("option-{}", target.option)} aria-label={target.label.clone()} ~style={position(target.area)} {onclick} />

@@ -2,6 +2,7 @@
 //! ending, and the bar with the player's moves.
 
 use super::board::board;
+use super::keys::keys;
 use super::state::{BeatRequest, BeatState, PROGRESS};
 use crate::overlays::exercise::student;
 use crate::overlays::game_frame::{self, FrameRequest, LevelEntry, Levels, button, code_details};
@@ -10,8 +11,7 @@ use std::cmp::Ordering;
 use switchyard_api::exercise::beat::{self, Level, STARS_TO_SOLVE, ScoreKind};
 use switchyard_view::beat::{self as words, Card, Ending};
 use switchyard_view::text::Text;
-use web_sys::HtmlInputElement;
-use yew::{Callback, Html, KeyboardEvent, TargetCast, html};
+use yew::{Html, html};
 
 /// Renders the level of `state`.
 pub fn level(scene: &Scene, state: &BeatState) -> Html {
@@ -26,7 +26,7 @@ pub fn level(scene: &Scene, state: &BeatState) -> Html {
     };
 
     html! {
-        <div class="game beat" id="beat" data-testid="game" data-outcome={if is_over { "won" } else { "open" }} onkeydown={on_key(scene, state)}>
+        <div class="game beat" id="beat" data-testid="game" data-outcome={if is_over { "won" } else { "open" }}>
             { game_frame::stylesheet(include_str!("style.css")) }
             { sidebar(scene, state, levels.as_ref(), ending.as_ref()) }
             if let Some(list) = list {
@@ -35,29 +35,9 @@ pub fn level(scene: &Scene, state: &BeatState) -> Html {
                 <section class="game-stage" id="stage" data-testid="stage" aria-label={scene.translate(Text::BeatBoard)} tabindex="-1">{ stage }</section>
             }
             { bar(scene, state, ending.as_ref()) }
+            if !state.shows_list { { keys(scene, state) } }
         </div>
     }
-}
-
-/// Returns the handler by which a task's letter or a worker's number makes its move, and Backspace
-/// takes one back.
-fn on_key(scene: &Scene, state: &BeatState) -> Callback<KeyboardEvent> {
-    let (emit, play, shows_list) = (scene.emit.clone(), state.play.clone(), state.shows_list);
-    Callback::from(move |event: KeyboardEvent| {
-        if shows_list || event.alt_key() || event.target_dyn_into::<HtmlInputElement>().is_some() {
-            return;
-        }
-        let key = event.key();
-        let option = key.parse().ok().and_then(|symbol| play.option_with_symbol(symbol));
-        let command = match (event.ctrl_key() || event.meta_key(), &*key, option) {
-            (true, "z", _) | (false, "Backspace", _) => Command::Undo,
-            (false, _, Some(option)) => Command::to_mode(BeatRequest::Move(option)),
-            _ => return,
-        };
-        event.prevent_default();
-        event.stop_propagation();
-        emit.emit(command);
-    })
 }
 
 fn levels(scene: &Scene, state: &BeatState) -> Levels {
