@@ -1,5 +1,7 @@
 //! Tests of the game "Can you beat the scheduler?".
 
+use std::time::Duration;
+
 use anyhow::{Context, Result, ensure};
 use fantoccini::key::Key;
 use serde_json::json;
@@ -18,8 +20,12 @@ pub enum Device {
     Keys,
 }
 
+/// The time after which a second tap is no longer a part of a double tap.
+const DOUBLE_TAP_TIME: Duration = Duration::from_millis(450);
+
 /// Touches the middle of the element with the test ID `id`.
 async fn tap(page: &Page, id: &str) -> Result<()> {
+    tokio::time::sleep(DOUBLE_TAP_TIME).await;
     let (x, y, width, height) = page.find(id).await?.rectangle().await?;
     let point = json!([{ "x": x + width / 2.0, "y": y + height / 2.0 }]);
     for (kind, points) in [("touchStart", point), ("touchEnd", json!([]))] {
@@ -63,7 +69,8 @@ async fn a_mouse_earns_three_stars_in_every_level_and_the_closing_card() -> Resu
         expect_accessible(page, "the closing card").await?;
 
         page.click("beat-raft").await?;
-        page.expect_text("game-level", &["Level 1 of 10"]).await.map(drop)
+        page.expect_text("game-level", &["Level 1 of 10"]).await?;
+        page.expect_text("game-terms", &["Entry:", "Commit:", "Par:"]).await.map(drop)
     })
     .await
 }
@@ -94,6 +101,39 @@ async fn keys_and_a_finger_earn_three_stars() -> Result<()> {
             play_optimally(page, &beat::levels()[index], Device::Finger).await?;
         }
         Ok(())
+    })
+    .await
+}
+
+#[tokio::test]
+#[ignore = "with --all"]
+async fn a_double_click_is_one_move_and_keys_work_from_the_header() -> Result<()> {
+    with_page("beat_double_click", async |page| {
+        let expect_moves = async |moves: &str| {
+            let condition = format!("location.hash.endsWith('&moves={moves}')");
+            page.wait_for_js(moves, &condition).await
+        };
+        page.load("play/#schedule=6").await?;
+        let (x, y, width, height) = page.find("option-0").await?.rectangle().await?;
+        let (x, y) = (x + width / 2.0, y + height / 2.0);
+        for count in [1, 2] {
+            for kind in ["mousePressed", "mouseReleased"] {
+                let event =
+                    json!({ "type": kind, "x": x, "y": y, "button": "left", "clickCount": count });
+                page.devtools_command("Input.dispatchMouseEvent", event).await?;
+            }
+        }
+
+        page.click("language").await?;
+        page.type_text("2").await?;
+        expect_moves("12").await?;
+
+        // The keys of a dialog are its own.
+        page.click("scenario").await?;
+        page.click("scenario-words").await?;
+        page.type_text("1").await?;
+        page.wait_for_js("the digit", "one('[data-testid=scenario-words]').value === '1'").await?;
+        expect_moves("12").await
     })
     .await
 }

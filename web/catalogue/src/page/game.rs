@@ -34,6 +34,17 @@ texts! {
     GameUndoOrRestart: "Undo, or start over.", "请撤销或重新开始。";
     GameFrozen: "Messages are frozen: move now, or go on", "消息停在半路：现在出手，或者继续";
     GameDashedEntries: "An entry is solid while its node knows that it is agreed, or “committed”.", "节点知道某个条目已达成一致（即“已提交”）时，该条目显示为实心。";
+    GameTerms: "What the words mean", "名词解释";
+    GameTermNode: "Node:", "节点：";
+    GameTermNodeMeaning: "a computer in the ring.", "环上的一台计算机。";
+    GameTermLeader: "Leader:", "领导者：";
+    GameTermLeaderMeaning: "the node that the others follow. Each election starts a term.", "其他节点所跟随的节点。每次选举都开始一个新任期。";
+    GameTermEntry: "Entry:", "条目：";
+    GameTermEntryMeaning: "a decision of the leader, which each node copies into its log below the ring. A no-op is an empty one.", "领导者的一个决定，每个节点都把它抄进环下方自己的日志。空操作是没有内容的条目。";
+    GameTermCommit: "Commit:", "提交：";
+    GameTermCommitMeaning: "an entry becomes final, because enough nodes have it.", "足够多的节点有了某个条目，它就成为定论。";
+    GameTermPar: "Par:", "标准步数：";
+    GameTermParMeaning: "the moves of a good solution.", "一个好的解法需要的步数。";
     GameRecover: "See Raft recover", "看 Raft 如何恢复";
     GameOutOfTime: "The level’s time is up. Undo, or start over.", "本关的时间已用完。请撤销或重新开始。";
     GameNoMovesLeft: "You have used all {0} moves. Undo, or start over.", "{0} 步已经用完。请撤销或重新开始。";

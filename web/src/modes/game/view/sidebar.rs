@@ -2,6 +2,7 @@
 //! result.
 
 use super::format_moves;
+use crate::browser;
 use crate::modes::game::state::{GameState, PROGRESS, Win};
 use crate::overlays::exercise::student;
 use crate::overlays::game_frame::{self, LevelEntry, Levels, code_details};
@@ -12,6 +13,17 @@ use switchyard_api::exercise::{ExerciseFile, LEVELS};
 use switchyard_view::text::Text;
 use switchyard_view::wording::vocabulary::injected_bug_description;
 use yew::{Html, html};
+
+/// The width of the window from which the style sheet puts the task beside the picture.
+const SIDEBAR_WIDTH_MIN: f64 = 900.0;
+/// The words of the first level, each with its meaning.
+const TERMS: [(Text, Text); 5] = [
+    (Text::GameTermNode, Text::GameTermNodeMeaning),
+    (Text::GameTermLeader, Text::GameTermLeaderMeaning),
+    (Text::GameTermEntry, Text::GameTermEntryMeaning),
+    (Text::GameTermCommit, Text::GameTermCommitMeaning),
+    (Text::GameTermPar, Text::GameTermParMeaning),
+];
 
 static FILES: LazyLock<Vec<ExerciseFile>> = LazyLock::new(|| {
     LEVELS.iter().map(|(_, text)| ExerciseFile::parse(text).unwrap_or_default()).collect()
@@ -43,6 +55,7 @@ pub(super) fn sidebar(scene: &Scene, state: &GameState, levels: Option<&Levels>)
             }
             { scene.ui.exercise.as_ref().map(|exercise| student(scene, exercise.assignment.student().unwrap_or_default())) }
             <ol class="game-goals" aria-live="polite">{ goals(scene, state) }</ol>
+            if state.index() == Some(0) && state.win.is_none() { { terms(scene) } }
             { help }
         </section>
     }
@@ -99,6 +112,20 @@ fn goals(scene: &Scene, state: &GameState) -> Html {
         }
     });
     items.collect()
+}
+
+/// Renders the explanations of the words that the first level uses. They are folded where they
+/// would push the picture down.
+fn terms(scene: &Scene) -> Html {
+    let item = |(term, meaning): (Text, Text)| {
+        html! { <div><dt>{ scene.translate(term) }</dt>{ " " }<dd>{ scene.translate(meaning) }</dd></div> }
+    };
+    html! {
+        <details class="game-terms" data-testid="game-terms" open={browser::window_width() >= SIDEBAR_WIDTH_MIN}>
+            <summary>{ scene.translate(Text::GameTerms) }</summary>
+            <dl>{ for TERMS.map(item) }</dl>
+        </details>
+    }
 }
 
 /// Renders the score to beat, the latest hint, and the button for the next one.
