@@ -11,8 +11,10 @@ use switchyard_support::Edited as _;
 
 use crate::{
     accessibility::{axe_source, check_accessibility},
+    editor::{expect_code, wait_for_editor},
     files::open_file,
     harness::{Page, scratch_dir, with_page},
+    resilience::expect_accessible,
 };
 
 const NODES: &str = "\
@@ -30,6 +32,11 @@ const data = new DataTransfer();
 for (const [name, text] of arguments) data.items.add(new File([text], name));
 document.querySelector('.page').dispatchEvent(new DragEvent('drop', { bubbles: true, cancelable: true, dataTransfer: data }));";
 
+const PASTE: &str = "
+const clipboardData = new DataTransfer();
+clipboardData.setData('text/plain', arguments[0]);
+document.activeElement.dispatchEvent(new ClipboardEvent('paste', { bubbles: true, cancelable: true, clipboardData }));";
+
 const SCROLLS_SIDEWAYS: &str =
     "const view = document.querySelector('.kube'); return view.scrollWidth > view.clientWidth";
 
@@ -45,6 +52,14 @@ async fn expect_answer(page: &Page, expected: &str) -> Result<()> {
         Some(axe) => check_accessibility(page, &axe, expected).await,
         None => Ok(()),
     }
+}
+
+/// Checks that neither the address nor the browser's storage has a name from [`NODES`].
+async fn expect_nothing_stored(page: &Page) -> Result<()> {
+    let script = "return location.href + JSON.stringify([localStorage, sessionStorage])";
+    let stored: String = page.evaluate(script, Vec::new()).await?;
+    ensure!(!stored.contains("acme"), "{stored}");
+    Ok(())
 }
 
 #[tokio::test]
@@ -107,16 +122,62 @@ async fn dropped_files_stay_local_and_are_anonymised_in_links() -> Result<()> {
             !String::from_utf8(from_link(&link)?.bytes)?.contains("acme"),
             "a name is in the link"
         );
-        ensure!(
-            page.client.current_url().await?.fragment().is_none(),
-            "the address holds something"
-        );
+        ensure!(page.client.current_url().await?.fragment() == Some("cluster=own"));
+        page.expect_text("cluster-share", &["Your present question is not included"]).await?;
 
         page.client.goto("about:blank").await?;
         page.client.goto(&link).await?;
         page.expect_text("cluster-answer", &["have at most 2 free (node-2)"]).await?;
         page.client.goto(&link[..link.len() - 20]).await?;
         page.expect_text("cluster-error", &["the link was cut or changed"]).await.map(drop)
+    })
+    .await
+}
+
+#[tokio::test]
+#[ignore = "with --all"]
+async fn a_pasted_dump_opens_and_is_asked_for_after_a_reload() -> Result<()> {
+    with_page("a_pasted_dump_opens", async |page| {
+        page.load("play/#cluster").await?;
+        page.expect_text("cluster-origin", &["12 nodes"]).await?;
+        page.evaluate::<()>(PASTE, vec![json!("version: 1")]).await?;
+        page.expect_text("note", &["not a dump"]).await?;
+
+        let dump = json!(format!("{NODES}---\n{PODS}"));
+        page.evaluate::<()>(PASTE, vec![dump.clone()]).await?;
+        page.expect_text("cluster-origin", &["2 nodes, 1 pod, 1 pending"]).await?;
+        expect_nothing_stored(page).await?;
+
+        page.client.refresh().await?;
+        page.expect_text("cluster-request", &["Open your dump again"]).await?;
+        expect_accessible(page, "the request for the dump").await?;
+        page.click("share").await?;
+        page.expect_text("cluster-share", &["nothing to share"]).await?;
+        page.press(&[Key::Escape]).await?;
+        page.wait_for_js("the dialog to close", "!one('[data-testid=cluster-share]')").await?;
+
+        page.evaluate::<()>(PASTE, vec![dump]).await?;
+        page.expect_text("cluster-origin", &["2 nodes, 1 pod, 1 pending"]).await.map(drop)
+    })
+    .await
+}
+
+#[tokio::test]
+#[ignore = "with --all"]
+async fn the_scenario_editor_offers_to_open_a_pasted_dump_and_does_not_keep_it() -> Result<()> {
+    with_page("a_dump_in_the_editor", async |page| {
+        page.open("#convoy-fcfs").await?;
+        page.type_text("e").await?;
+        wait_for_editor(page, "editor-text").await?;
+        page.fill("editor-text", "# mine\n").await?;
+        page.evaluate::<()>(PASTE, vec![json!(format!("{NODES}---\n{PODS}"))]).await?;
+        page.find("open-pasted-dump").await?;
+        expect_code(page, "editor-text", "# mine\n").await?;
+        expect_accessible(page, "the offer to open a dump").await?;
+
+        page.click("open-pasted-dump").await?;
+        page.expect_text("cluster-origin", &["2 nodes, 1 pod, 1 pending"]).await?;
+        expect_nothing_stored(page).await
     })
     .await
 }

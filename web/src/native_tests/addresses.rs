@@ -114,6 +114,22 @@ fn back_from_a_raft_or_a_cluster_returns_to_the_mode_behind_it_with_its_undo() {
 }
 
 #[test]
+fn a_reload_and_back_return_to_the_page_of_the_users_own_dump() {
+    let mut browser = Browser::open("play/#convoy-fcfs");
+    browser.send(Command::Cluster(ClusterDump::new(DumpSource::Files(Vec::new()))));
+    browser.wait();
+    browser.reload();
+    assert_eq!((browser.ui().mode.key, browser.fragment()), ("cluster", "cluster=own"));
+
+    browser.choose("leader-crash");
+    browser.wait();
+    browser.go(-1);
+    assert_eq!((browser.ui().mode.key, browser.fragment()), ("cluster", "cluster=own"));
+    browser.go(-1);
+    assert_eq!((browser.ui().mode.key, browser.fragment()), ("", "convoy-fcfs"));
+}
+
+#[test]
 fn the_link_to_the_builder_offers_the_templates_and_keeps_the_run() {
     let mut browser = Browser::open("play/#convoy-fcfs");
     browser.follow("play/#build");

@@ -1,4 +1,4 @@
-//! Opens files that the user picks or drops on the page.
+//! Opens files that the user picks, drops or pastes.
 //!
 //! A folder, or a set of files that includes a Kubernetes cluster dump, is shown as a cluster. A
 //! database of runs has its contents listed. Otherwise the first file is simulated, unless it is a
@@ -6,6 +6,7 @@
 //! page that analyses them.
 
 mod folder;
+pub mod pasted;
 
 use crate::browser::read::{self, bytes};
 use crate::state::Command;

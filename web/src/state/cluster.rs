@@ -6,6 +6,8 @@ use web_sys::File;
 
 /// The URL fragment that opens the example cluster.
 const EXAMPLE: &str = "cluster";
+/// The URL fragment of the user's own dump, which opens the request for its files.
+const OWN: &str = "cluster=own";
 
 /// The origin of a cluster dump.
 #[derive(Debug)]
@@ -16,6 +18,8 @@ pub enum DumpSource {
     Link(String),
     /// Local files, which the web worker reads.
     Files(Vec<File>),
+    /// Local files that were open at this address. They are never stored, so the page asks for them.
+    Forgotten,
 }
 
 /// An opened cluster dump. Dumps are compared by identity, because files opened a second time may
@@ -39,19 +43,20 @@ impl ClusterDump {
     pub fn from_link(link: &str) -> Option<Self> {
         match link.trim().rsplit('#').next()? {
             EXAMPLE => Some(Self::new(DumpSource::Example)),
+            OWN => Some(Self::new(DumpSource::Forgotten)),
             fragment => fragment
                 .starts_with(LINK_PREFIX)
                 .then(|| Self::new(DumpSource::Link(fragment.to_owned()))),
         }
     }
 
-    /// Returns the URL fragment for this dump. It is empty for local files, because browsers sync
-    /// their history to other machines.
+    /// Returns the URL fragment for this dump. It tells nothing about local files, because browsers
+    /// sync their history to other machines.
     pub fn fragment(&self) -> String {
         match &*self.0 {
             DumpSource::Example => EXAMPLE.to_owned(),
             DumpSource::Link(fragment) => fragment.clone(),
-            DumpSource::Files(_) => String::new(),
+            DumpSource::Files(_) | DumpSource::Forgotten => OWN.to_owned(),
         }
     }
 

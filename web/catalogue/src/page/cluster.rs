@@ -10,10 +10,16 @@ texts! {
     ClusterSize: "{0}, {1}, {2} pending", "{0}，{1}，{2} 个待调度";
     ClusterOnePod: "{0} pod", "{0} 个 Pod";
     ClusterPods: "{0} pods", "{0} 个 Pod";
-    ClusterExample: "A made-up example. Your own files never leave this machine.", "这是虚构的示例。你自己的文件不会离开本机。";
+    ClusterExample: "A made-up example. Paste or drop your own dump: it never leaves this machine.", "这是虚构的示例。可以粘贴或拖入你自己的导出内容，数据不离开本机。";
     ClusterFromLink: "Read from the link, in this browser. Nothing leaves this machine.", "集群来自链接，在浏览器里解析，数据不离开本机。";
     ClusterPrivate: "Read in this browser. Nothing leaves this machine.", "文件只在浏览器里解析，数据不离开本机。";
-    ClusterHowTo: "For your own cluster, drop this command's output on the page, as YAML or JSON, in one file or several:", "想看自己的集群，运行下面的命令，把输出拖到页面上即可（YAML、JSON、多个文件都行）：";
+    ClusterHowTo: "For your own cluster, paste this command's output here or drop it on the page, as YAML or JSON, in one file or several:", "想看自己的集群，运行下面的命令，把输出粘贴或拖到页面上即可（YAML、JSON、多个文件都行）：";
+    ClusterOpenAgain: "Open your dump again.", "请重新打开你的导出文件。";
+    ClusterNotStored: "A dump is never stored, so it is gone once you reload or leave this page. Paste it, drop it here, or open its files.", "导出内容从不保存，刷新或离开本页后就没有了。请重新粘贴、拖入，或者打开文件。";
+    ClusterShowExample: "Show the example", "查看示例";
+    ClusterNoDump: "The pasted text is not a dump of a cluster.", "粘贴的文本不是集群的导出内容。";
+    ClusterPastedInEditor: "You pasted a dump of a Kubernetes cluster. It was left out of the scenario, and is not stored.", "你粘贴的是 Kubernetes 集群的导出内容。它没有写入场景，也不会被保存。";
+    ClusterOpenPasted: "Open it as a cluster", "作为集群打开";
     ClusterOpenFiles: "Open files", "打开文件";
     ClusterOpenFolder: "Open a folder", "打开文件夹";
     ClusterSimulate: "Run as a simulation", "模拟运行";
@@ -76,6 +82,8 @@ texts! {
     // Sharing.
     ClusterShare: "Share this cluster", "分享这个集群";
     ClusterShareHint: "The link holds the cluster itself, with only the fields that the answers depend on: no secrets, environments or commands. Nothing is uploaded.", "集群数据就在链接里，不经过任何服务器。其中只有计算用到的字段，不含 Secret、环境变量和启动命令。";
+    ClusterShareLeavesOut: "Your present question is not included: neither the tab, nor what you have chosen or typed in it. Send it along with the link or the file.", "链接和文件都不包含你当前的问题，也就是所在的标签页和在其中选择、输入的内容。请另外告诉对方。";
+    ClusterNothingToShare: "No cluster has been read, so there is nothing to share yet.", "还没有读入集群，暂时没有可分享的内容。";
     ClusterAnonymous: "Make names anonymous", "隐去名称";
     ClusterAnonymousHow: "Names, labels, taints and images become node-1, label-2 and so on. Sizes, counts, times and numbers that a rule compares stay.", "名称、标签、污点和镜像会换成 node-1、label-2 这样的编号；规格、数量、时间以及规则中比较大小的数字保持原样。";
     ClusterNamesVisible: "Names, labels, taints and images can be read from the link and from the file.", "拿到链接或文件的人能看到名称、标签、污点和镜像。";

@@ -79,8 +79,24 @@ pub fn origin_note(scene: &Scene, dump: &ClusterDump) -> &'static str {
     scene.translate(match *dump.0 {
         DumpSource::Example => Text::ClusterExample,
         DumpSource::Link(_) => Text::ClusterFromLink,
-        DumpSource::Files(_) => Text::ClusterPrivate,
+        DumpSource::Files(_) | DumpSource::Forgotten => Text::ClusterPrivate,
     })
+}
+
+/// Renders the request for the files of a dump that was open before a reload, Back or Forward.
+pub fn request_for_files(scene: &Scene) -> Html {
+    html! {
+        <div class="kube-lead" data-testid="cluster-request">
+            <h2>{ scene.translate(Text::ClusterOpenAgain) }</h2>
+            <p>{ scene.translate(Text::ClusterNotStored) }</p>
+            <div class="kube-choice">
+                <button class="plain main" onclick={scene.command_callback(Command::BrowseFiles)}>{ scene.translate(Text::ClusterOpenFiles) }</button>
+                <button class="plain boxed" data-testid="cluster-example" onclick={scene.command_callback(Command::Cluster(ClusterDump::new(DumpSource::Example)))}>
+                    { scene.translate(Text::ClusterShowExample) }
+                </button>
+            </div>
+        </div>
+    }
 }
 
 /// Renders `notes` about data missing from the files, and instructions for dumping a cluster.

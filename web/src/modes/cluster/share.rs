@@ -5,6 +5,7 @@ use super::choices::Choice;
 use super::parts::{ViewContext, format_refusal};
 use crate::background::cluster::ClusterAnswer;
 use crate::page_url;
+use crate::state::Scene;
 use crate::widgets::dialog::Modal;
 use switchyard_api::cluster::NameHandling;
 use switchyard_view::share::FRAGMENT_LENGTH_MAX;
@@ -43,6 +44,7 @@ pub fn dialog(
     html! {
         <Modal scene={cx.scene.clone()} title={Text::ClusterShare} name="cluster-share">
             <p>{ cx.translate(Text::ClusterShareHint) }</p>
+            <p>{ cx.translate(Text::ClusterShareLeavesOut) }</p>
             <label class="kube-tick">
                 <input type="checkbox" checked={is_anonymous} data-testid="cluster-anonymous" onchange={cx.on_choice.reform(move |_| Choice::Names(toggled_names))} />
                 { cx.translate(Text::ClusterAnonymous) }
@@ -60,6 +62,15 @@ pub fn dialog(
                 <button class="plain boxed" data-testid="cluster-save" onclick={request.reform(|_| Request::Save)}>{ cx.translate(Text::ClusterSave) }</button>
                 <p role="status" data-testid="cluster-shared">{ if status.is_empty() { &link_status } else { status } }</p>
             </footer>
+        </Modal>
+    }
+}
+
+/// Renders the dialog while no cluster has been read.
+pub fn dialog_without_cluster(scene: &Scene) -> Html {
+    html! {
+        <Modal scene={scene.clone()} title={Text::ClusterShare} name="cluster-share">
+            <p>{ scene.translate(Text::ClusterNothingToShare) }</p>
         </Modal>
     }
 }

@@ -13,6 +13,7 @@ use crate::background::{BackgroundWorker, WorkerMessage};
 use crate::browser;
 use crate::browser::save;
 use crate::shell::files;
+use crate::shell::files::pasted::PasteTarget;
 use crate::state::cluster::{ClusterDump, DumpSource};
 use crate::state::{Command, Dialog, Scene};
 use crate::widgets::stylesheet::Stylesheet;
@@ -50,6 +51,8 @@ struct LoadedCluster {
 }
 
 enum State {
+    /// The page waits for the user to open the dump again.
+    Empty,
     Reading,
     Read(Box<LoadedCluster>),
     /// The worker rejected the dump.
@@ -89,6 +92,7 @@ impl Component for View {
             DumpSource::Example => view.ask(cx, ClusterQuestion::ReadExample, &[]),
             DumpSource::Link(link) => view.ask(cx, ClusterQuestion::ReadLink(link.clone()), &[]),
             DumpSource::Files(files) => view.ask(cx, ClusterQuestion::ReadFiles, files),
+            DumpSource::Forgotten => view.state = State::Empty,
         }
         view
     }
@@ -175,11 +179,14 @@ impl Component for View {
                 </div>
                 { match (&self.state, &view_cx) {
                     (_, Some(view_cx)) => self.answer_panel(cx, view_cx),
+                    (State::Empty, _) => header::request_for_files(scene),
                     (State::Refused(refusal), _) => failed(format_refusal(scene.ui.lang, refusal)),
                     (State::Failed(error), _) => failed(error.clone()),
                     _ => html! { <div class="kube-lead" role="status"><h2 class="soft">{ scene.translate(Text::ClusterReading) }</h2></div> },
                 } }
                 { header::footer(scene, notes.collect()) }
+                <PasteTarget ..scene.clone() />
+                if view_cx.is_none() && scene.ui.dialog == Dialog::Cluster { { share::dialog_without_cluster(scene) } }
             </section>
         }
     }
