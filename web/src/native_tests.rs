@@ -25,3 +25,4 @@ mod playback;
 mod figures;
 mod jobs;
 mod student_ids;
+mod game_codes;
