@@ -1,6 +1,7 @@
 //! The scenario editor, with the first error marked at its line, and links to the manual.
 //! Until the text is applied, the run continues and the text is saved as a draft.
 
+use crate::shell::files::pasted::DumpOffer;
 use crate::state::draft::{Draft, DraftEdit, DraftId};
 use crate::state::{Command, Scene};
 use crate::widgets::code::{CodeField, LineMark, Subject};
@@ -124,6 +125,7 @@ impl Component for ScenarioEditor {
 
         html! {
             <>
+                <DumpOffer ..scene.clone() />
                 <div class="editor">
                     <CodeField id="editor-text" subject={Subject::Scenario} text={Rc::from(&*self.text)} {mark} lang={scene.ui.lang}
                         onedit={cx.link().callback(Msg::Edited)} oncaret={cx.link().callback(Msg::Caret)} />
