@@ -27,3 +27,4 @@ mod figures;
 mod jobs;
 mod own_raft;
 mod student_ids;
+mod game_codes;
