@@ -3,19 +3,9 @@
 
 use super::output;
 use serde::Serialize;
-use switchyard_api::race::Setting;
-use switchyard_api::scenario::override_pairs;
+use switchyard_api::race::{LaneNote, Setting, lane_notes};
 use switchyard_api::scenario::{Note, Scenario};
 use switchyard_text::Message;
-
-/// A note from a command that compares several variants ("lanes") of a scenario: `race` or `sweep`.
-#[derive(Serialize)]
-pub struct LaneNote {
-    /// The name of the variant that the note applies to, or `None` if it applies to all.
-    lane: Option<String>,
-    #[serde(flatten)]
-    note: Note,
-}
 
 /// A result with its notes, as one JSON object.
 #[derive(Serialize)]
@@ -43,33 +33,10 @@ pub fn report_lane_notes<'a>(
     lanes: impl Iterator<Item = (&'a Setting, &'a Scenario)>,
 ) -> Vec<LaneNote> {
     let lanes: Vec<_> = lanes.collect();
-    let replaced_notes = replaced_override_notes(overrides, &lanes);
-    let lanes: Vec<_> = lanes
-        .into_iter()
-        .map(|(setting, scenario)| {
-            let mut overrides = overrides.to_vec();
-            overrides.extend(override_pairs(&setting.sets));
-            (&setting.name, scenario.notes_after_overrides(&overrides))
-        })
-        .collect();
+    let general = input_notes(input).chain(replaced_override_notes(overrides, &lanes));
+    let mut all_notes: Vec<_> = general.map(|note| LaneNote { lane: None, note }).collect();
+    all_notes.extend(lane_notes(overrides, &lanes));
 
-    print_lane_notes(input_notes(input).chain(replaced_notes).collect(), lanes)
-}
-
-/// Prints and returns the `general` notes, then those that all `lanes` share, and then the
-/// remaining notes of each lane.
-fn print_lane_notes(general: Vec<Note>, lanes: Vec<(&String, Vec<Note>)>) -> Vec<LaneNote> {
-    let mut common = lanes.first().map(|(_, notes)| notes.clone()).unwrap_or_default();
-    common.retain(|note| lanes.iter().all(|(_, notes)| notes.contains(note)));
-    let mut all_notes: Vec<_> = general
-        .into_iter()
-        .chain(common.clone())
-        .map(|note| LaneNote { lane: None, note })
-        .collect();
-    for (name, notes) in lanes {
-        let specific_notes = notes.into_iter().filter(|note| !common.contains(note));
-        all_notes.extend(specific_notes.map(|note| LaneNote { lane: Some(name.clone()), note }));
-    }
     for LaneNote { lane, note } in &all_notes {
         match lane {
             Some(lane) => {

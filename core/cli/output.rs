@@ -9,6 +9,8 @@ mod replacement;
 #[cfg(unix)]
 pub mod signal;
 
+pub use switchyard_api::export::escape_controls;
+
 use anyhow::{Context as _, Result, ensure};
 use replacement::ReplacementFile;
 use serde::Serialize;
@@ -128,20 +130,6 @@ pub fn clean_up_before_exit() {
 /// Prints untrusted `text` to standard output, with its control characters escaped.
 pub fn print_escaped(text: &str) -> Result<()> {
     write(None, &escape_controls(text))
-}
-
-/// Returns `text` with all control characters except line feeds escaped, so that a terminal does
-/// not interpret them.
-pub fn escape_controls(text: &str) -> String {
-    let mut escaped = String::new();
-    for ch in text.chars() {
-        if ch.is_control() && ch != '\n' {
-            escaped += &format!("\\u{:04x}", u32::from(ch));
-        } else {
-            escaped.push(ch)
-        }
-    }
-    escaped
 }
 
 /// Formats `header` and `rows` as a table in which each column is as wide as its widest cell, up to

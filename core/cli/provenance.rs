@@ -5,7 +5,7 @@ use super::output;
 use serde::Serialize;
 use std::fmt;
 use std::io::{self, Write};
-use switchyard_api::export::document;
+use switchyard_api::export::{CsvColumnWriter, document};
 use switchyard_api::scenario::model::Model;
 
 /// The provenance of an output. Wraps the library's `document::ReportProvenance` with methods that
@@ -49,15 +49,9 @@ impl<'a> Provenance<'a> {
         }
     }
 
-    /// Wraps a CSV writer to add a `made_by` column, whose first row holds the provenance as JSON.
-    /// A column is used because CSV has no comments.
-    pub fn wrap_csv_writer<W: Write>(&self, out: W) -> anyhow::Result<CsvColumnWriter<W>> {
-        let cell = format!(",\"{}\"", output::to_escaped_json(self)?.replace('"', "\"\""));
-        Ok(CsvColumnWriter {
-            out,
-            pending_cells: vec![cell, ",made_by".to_owned()],
-            is_quoted: false,
-        })
+    /// Wraps a CSV writer to add a `made_by` column.
+    pub fn wrap_csv_writer<W: Write>(&self, out: W) -> io::Result<CsvColumnWriter<W>> {
+        self.full.wrap_csv_writer(out)
     }
 
     /// Wraps an NDJSON trace writer to add a `made_by` field to the first line. A separate line
@@ -78,36 +72,6 @@ impl fmt::Display for Provenance<'_> {
     }
 }
 
-/// A writer that appends a cell to each CSV record.
-pub struct CsvColumnWriter<W> {
-    out: W,
-    /// The cells to append to the next records, in reverse order. Later records get an empty cell.
-    pending_cells: Vec<String>,
-    /// Whether the writer is inside a quoted cell, where a line break does not end the record.
-    is_quoted: bool,
-}
-
-impl<W: Write> Write for CsvColumnWriter<W> {
-    fn write(&mut self, bytes: &[u8]) -> io::Result<usize> {
-        let mut rest = bytes;
-        let mut ends_record = |byte: &u8| {
-            self.is_quoted ^= *byte == b'"';
-            *byte == b'\n' && !self.is_quoted
-        };
-        while let Some(end) = rest.iter().position(&mut ends_record) {
-            self.out.write_all(&rest[..end])?;
-            self.out.write_all(self.pending_cells.pop().as_deref().unwrap_or(",").as_bytes())?;
-            self.out.write_all(b"\n")?;
-            rest = &rest[end + 1..];
-        }
-        self.out.write_all(rest).map(|()| bytes.len())
-    }
-
-    fn flush(&mut self) -> io::Result<()> {
-        self.out.flush()
-    }
-}
-
 /// A writer that adds a field to the first JSON object.
 pub struct JsonFieldWriter<W> {
     out: W,
@@ -125,24 +89,5 @@ impl<W: Write> Write for JsonFieldWriter<W> {
 
     fn flush(&mut self) -> io::Result<()> {
         self.out.flush()
-    }
-}
-
-#[cfg(test)]
-mod tests {
-    use super::*;
-
-    #[test]
-    fn quoted_line_break_does_not_end_a_csv_record() -> io::Result<()> {
-        let mut table = CsvColumnWriter {
-            out: Vec::new(),
-            pending_cells: vec![",b".to_owned(), ",a".to_owned()],
-            is_quoted: false,
-        };
-        for part in ["head\n\"two", "\nlines\"\"\"\n", "last\n"] {
-            table.write_all(part.as_bytes())?;
-        }
-        assert_eq!(table.out, b"head,a\n\"two\nlines\"\"\",b\nlast,\n");
-        Ok(())
     }
 }

@@ -7,10 +7,10 @@ use super::{backlog, memory, notes, output, progress, scripts};
 use anyhow::{Context as _, Result};
 use clap::error::ErrorKind;
 use clap::{Args, ValueEnum};
-use std::io::{self, Write};
+use std::io::Write;
 use std::path::PathBuf;
 use std::process::ExitCode;
-use switchyard_api::export;
+use switchyard_api::export::race_report::{RaceFormat, RaceReport, RaceResults};
 use switchyard_api::race::{self, Axis, ComparedMetric, Goals, Race, RaceError, Setting, Sweep};
 use switchyard_api::scenario::Scenario;
 use switchyard_api::scenario::model::Model;
@@ -69,6 +69,16 @@ enum Format {
     Csv,
     /// All results as one JSON document
     Json,
+}
+
+impl From<Format> for RaceFormat {
+    fn from(format: Format) -> Self {
+        match format {
+            Format::Text => Self::Text,
+            Format::Csv => Self::Csv,
+            Format::Json => Self::Json,
+        }
+    }
 }
 
 fn parse_loads(text: &str) -> Result<Loads, String> {
@@ -140,9 +150,7 @@ pub fn race(options: &Options) -> Result<ExitCode> {
         lanes.iter().map(|lane| (&lane.setting, &lane.scenario)),
     );
 
-    let goals = Goals::new(scenario);
-    let mut out;
-    match &options.sweep {
+    let results = match &options.sweep {
         None => {
             if backlog::check_offered_load(&model).is_err() {
                 // The base scenario is overloaded, but each lane's policies may still shed the
@@ -155,54 +163,26 @@ pub fn race(options: &Options) -> Result<ExitCode> {
             drop(lanes); // Frees memory: each lane holds a copy of the tasks.
             let race = Race::from_config(scenario, &settings, options.seeds.unwrap_or(1))
                 .with_context(name)?;
-            let results = with_progress(|on_progress| {
+            let goals = Goals::new(scenario);
+            let table = with_progress(|on_progress| {
                 race::run_for_report(race, &metrics, &goals, options.percentiles, on_progress)
-            })
-            .with_context(name)?;
-
-            out = output::open(options.output.as_deref())?;
-            match options.format {
-                Format::Text => {
-                    writeln!(out, "{}\n{provenance}", export::race::text(scenario, &results))?
-                }
-                Format::Csv => export::race::csv(&results, provenance.wrap_csv_writer(&mut out)?)?,
-                Format::Json => write_json(
-                    &mut out,
-                    export::race::json(scenario, &results),
-                    &notes,
-                    &provenance,
-                )?,
-            }
+            });
+            RaceResults::Table(table.with_context(name)?)
         }
         Some(Loads(loads)) => {
             drop(lanes);
-            let sweep = Sweep::new(
-                scenario,
-                &settings,
-                loads.clone(),
-                options.seeds.unwrap_or(DEFAULT_LOAD_SWEEP_SEEDS),
-            );
-            let sweep = sweep.with_context(name)?;
-            let (curves, passing_seeds) =
-                with_progress(|on_progress| race::sweep_for_report(sweep, &goals, on_progress))
-                    .with_context(name)?;
-
-            out = output::open(options.output.as_deref())?;
-            match options.format {
-                Format::Text => {
-                    let text = export::sweep::text_with_goals(scenario, &curves, &passing_seeds);
-                    writeln!(out, "{text}\n{provenance}")?
-                }
-                Format::Csv => export::sweep::csv(&curves, provenance.wrap_csv_writer(&mut out)?)?,
-                Format::Json => write_json(
-                    &mut out,
-                    export::sweep::json(scenario, &curves),
-                    &notes,
-                    &provenance,
-                )?,
-            }
+            let seeds = options.seeds.unwrap_or(DEFAULT_LOAD_SWEEP_SEEDS);
+            let sweep = Sweep::new(scenario, &settings, loads.clone(), seeds).with_context(name)?;
+            let curves = with_progress(|on_progress| sweep.run_to_end(on_progress));
+            RaceResults::Curves(curves.with_context(name)?)
         }
-    }
+    };
+
+    let footer = provenance.to_string();
+    let report =
+        RaceReport { scenario, results, notes: &notes, made_by: &provenance.full, footer: &footer };
+    let mut out = output::open(options.output.as_deref())?;
+    report.write(options.format.into(), &mut out)?;
     out.flush()?;
     Ok(ExitCode::SUCCESS)
 }
@@ -218,18 +198,6 @@ fn with_progress<T>(
     });
     bar.finish_and_clear();
     result
-}
-
-fn write_json(
-    out: &mut impl Write,
-    mut value: serde_json::Value,
-    notes: &[notes::LaneNote],
-    provenance: &Provenance,
-) -> io::Result<()> {
-    value["notes"] = serde_json::to_value(notes)?;
-    value["made_by"] = serde_json::to_value(provenance)?;
-    serde_json::to_writer_pretty(&mut *out, &value)?;
-    writeln!(out)
 }
 
 impl Options {

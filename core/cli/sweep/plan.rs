@@ -12,7 +12,7 @@ use std::fmt;
 use std::path::Path;
 use switchyard_api::export::database::{EarlyStopRule, SETTINGS_MAX, SweepDesign};
 use switchyard_api::internal::{expand_range, remove_policy_changes};
-use switchyard_api::race::{self, ComparedMetric, Setting};
+use switchyard_api::race::{self, ComparedMetric, LaneNote, Setting};
 use switchyard_api::scenario::override_pairs;
 use switchyard_api::scenario::{self, Scenario};
 
@@ -54,7 +54,7 @@ pub struct LoadedSweep {
     pub scenarios: Vec<Scenario>,
     pub metrics: Vec<ComparedMetric>,
     /// Warnings for the user about the settings, which count as lanes of a comparison.
-    pub notes: Vec<notes::LaneNote>,
+    pub notes: Vec<LaneNote>,
     plan: Plan,
 }
 

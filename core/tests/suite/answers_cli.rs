@@ -235,6 +235,15 @@ fn a_race_at_rising_load_says_how_far_each_lane_meets_the_goals() {
     let text = folder.run_ok("race s.yaml --policy nodes.0.cpu=1,4 --load 0.2,0.3,0.8");
     assert!(text.contains("cpu=1 meets all goals with every seed up to load 0.3,"), "{text}");
     assert!(text.contains("cpu=4 meets all goals with every seed at every load."), "{text}");
+    assert!(text.contains("\ngoal: mean waiting time: at most 1 s\n"), "{text}");
+
+    let sweep = "race s.yaml --policy nodes.0.cpu=1,4 --load 0.8 --format";
+    let csv = folder.run_ok(&format!("{sweep} csv"));
+    let column: Vec<_> = csv.lines().filter_map(|line| line.split(',').nth(12)).collect();
+    assert_eq!(column, ["seeds_that_meet_goals", "0", "5"]);
+    let json: Value = serde_json::from_str(&folder.run_ok(&format!("{sweep} json"))).unwrap();
+    assert_eq!(json["goals"][0]["name"], "all.wait.mean");
+    assert_eq!(json["points"][0]["lanes"][1]["seeds_that_meet_goals"], 5);
 }
 
 #[test]

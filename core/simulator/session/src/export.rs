@@ -9,6 +9,7 @@ pub mod answer;
 mod batch;
 mod busy_time;
 mod cell;
+mod csv_column;
 pub(crate) mod conclusion;
 pub(crate) mod control;
 pub mod database;
@@ -25,6 +26,7 @@ mod lease;
 mod outcome;
 // The results of one workload under several sets of policies.
 pub mod race;
+pub mod race_report;
 mod disks;
 // Autoscalers, sharded data and node costs.
 mod elastic;
@@ -37,7 +39,8 @@ pub mod sweep;
 pub mod tasks;
 pub(crate) mod text_table;
 
-pub use cell::{tab_separated, text_cell};
+pub use cell::{escape_controls, tab_separated, text_cell};
+pub use csv_column::CsvColumnWriter;
 
 use serde::Serialize;
 use std::fmt;

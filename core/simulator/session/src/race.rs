@@ -15,6 +15,7 @@
 pub(crate) mod setting;
 pub(crate) mod notation;
 mod named_lanes;
+mod notes;
 mod metric;
 mod estimate;
 mod percentiles;
@@ -33,15 +34,13 @@ mod load;
 mod curves;
 mod sweep;
 mod minimum_search;
-#[cfg(not(target_arch = "wasm32"))]
 mod parallel;
-#[cfg(not(target_arch = "wasm32"))]
 mod seed_effect;
-#[cfg(not(target_arch = "wasm32"))]
 mod hidden_harm;
 
 pub use curves::{
-    Crossing, Curves, LaneAtLoad, LoadPoint, TURNAROUND_STATISTICS, TurnaroundStatistic,
+    Crossing, Curves, LaneAtLoad, LoadPoint, PassingLoads, TURNAROUND_STATISTICS,
+    TurnaroundStatistic,
 };
 pub use divergence::{Difference, DivergenceDetector, TaskTransition, WorkerAction};
 pub use estimate::Estimate;
@@ -56,9 +55,8 @@ pub use notation::{
     Axis, combine_axes, full_path, parse_axis, parse_setting, settings_from_link,
     settings_from_policies, settings_from_protocols,
 };
+pub use notes::{LaneNote, lane_notes};
 pub use setting::{LANE_COUNT_RANGE, Lane, RaceError, SEED_COUNT_RANGE, Setting, lanes};
-#[cfg(not(target_arch = "wasm32"))]
-pub use sweep::sweep_for_report;
 pub use sweep::{DEFAULT_LOAD_COUNT, Sweep, loads_between, parse_loads};
 pub use table::{FirstDifference, PairedComparison, Row, Table};
 pub use work::{WorkCounts, shortfalls};
@@ -68,13 +66,11 @@ pub use {
 
 use seed_run::{SeedOutcome, SeedRun};
 use switchyard_scenario::Scenario;
-#[cfg(not(target_arch = "wasm32"))]
 use switchyard_scenario::model::Model;
 #[cfg(doc)]
 use switchyard_world::world::World;
 
 /// The number of simulation steps between progress reports.
-#[cfg(not(target_arch = "wasm32"))]
 const PROGRESS_STEPS: u64 = 20_000;
 
 /// A race that the caller advances incrementally. To race a policy that your program implements,
@@ -151,12 +147,10 @@ impl Race {
     ///
     /// # Errors
     /// Returns an error if a lane fails, as for [`Race::advance`].
-    #[cfg(not(target_arch = "wasm32"))]
     pub fn run_to_end(self, on_progress: &(dyn Fn(f64) + Sync)) -> Result<Table, RaceError> {
         self.run_all_seeds(&[], &Goals::default(), false, on_progress)
     }
 
-    #[cfg(not(target_arch = "wasm32"))]
     fn run_all_seeds(
         &self,
         added: &[ComparedMetric],
@@ -226,7 +220,6 @@ impl Race {
 ///
 /// # Errors
 /// Returns an error if a run fails.
-#[cfg(not(target_arch = "wasm32"))]
 pub fn run_for_report(
     race: Race,
     added: &[ComparedMetric],

@@ -1,4 +1,4 @@
-//! Escaping of text for CSV cells.
+//! Escaping of text for CSV cells and terminals.
 //!
 //! A spreadsheet evaluates a cell that begins with `=`, `+`, `-`, `@`, a tab or a carriage return,
 //! in quotes or not, and names come from other people's files and links (CSV injection). An
@@ -36,6 +36,20 @@ pub fn tab_separated(rows: &[Vec<String>]) -> String {
     }
     let bytes = writer.into_inner().expect("writing to memory cannot fail");
     String::from_utf8(bytes).expect("the cells are text")
+}
+
+/// Returns `text` with all control characters except line feeds escaped, so that a terminal does
+/// not interpret them.
+pub fn escape_controls(text: &str) -> String {
+    let mut escaped = String::new();
+    for ch in text.chars() {
+        if ch.is_control() && ch != '\n' {
+            escaped += &format!("\\u{:04x}", u32::from(ch));
+        } else {
+            escaped.push(ch)
+        }
+    }
+    escaped
 }
 
 fn is_negative_number(text: &str) -> bool {

@@ -2,8 +2,11 @@
 //! stores.
 
 use super::Report;
+use super::cell::escape_controls;
+use super::csv_column::CsvColumnWriter;
 use serde::Serialize;
 use serde_json::Value;
+use std::io;
 use switchyard_scenario::Note;
 use switchyard_scenario::model::{Model, PolicyRecord};
 use switchyard_world::progress::Progress;
@@ -61,6 +64,16 @@ impl<'a> ReportProvenance<'a> {
     /// Records the user's assignment of a table's headings to columns.
     pub fn with_columns(self, columns: &'a [(String, String)]) -> Self {
         Self { columns, ..self }
+    }
+
+    /// Wraps a CSV writer to add a `made_by` column, whose first row holds the provenance as JSON.
+    /// A column is used because CSV has no comments.
+    ///
+    /// # Errors
+    /// Returns an error if the provenance cannot be serialised.
+    pub fn wrap_csv_writer<W>(&self, out: W) -> io::Result<CsvColumnWriter<W>> {
+        let json = escape_controls(&serde_json::to_string(self)?);
+        Ok(CsvColumnWriter::new(out, "made_by", &json))
     }
 
     /// Returns a one-line footer for text output, which refers to the source as `name`.

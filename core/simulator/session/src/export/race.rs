@@ -20,6 +20,9 @@ use switchyard_scenario::Scenario;
 use switchyard_scenario::model::Model;
 use unicode_width::UnicodeWidthStr as _;
 
+/// The name of the column or field with the number of seeds that meet all goals.
+pub(super) const PASSING_SEEDS_KEY: &str = "seeds_that_meet_goals";
+
 /// The width of the column of metric names.
 const NAME_WIDTH: usize = 18;
 /// The width of a lane's column without confidence intervals.
@@ -408,7 +411,8 @@ fn columns(rows: &[MetricRow]) -> Vec<String> {
 /// Writes the table as CSV, with a row for each lane. Columns that end in `_low` and `_high` hold
 /// the bounds of the confidence interval. If a lane leaves too much work undone, a final column
 /// `undone` holds that fraction of its work, from 0 to 1. If a lane violates safety or liveness, the
-/// column `violation` before it says so.
+/// column `violation` before it says so. Each goal has the columns `goal_NAME` for its mean and
+/// `goal_NAME_seeds_met`, which `seeds_that_meet_goals` follows.
 ///
 /// # Errors
 /// Returns an error if writing to `out` fails.
@@ -421,6 +425,10 @@ pub fn csv(table: &Table, out: impl Write) -> io::Result<()> {
     let with_percentiles = || rows.iter().filter(|row| !row.percentiles.is_empty());
     for row in with_percentiles() {
         header.extend(Percentiles::NAMES.map(|name| format!("{}_{name}", row.metric.key())));
+    }
+    if let Some(goals) = table.goals.first() {
+        header.extend(verdict::goal_columns(goals));
+        header.push(PASSING_SEEDS_KEY.to_owned());
     }
     let has_violation = shortfalls.iter().flatten().any(|work| work.has_violation());
     if has_violation {
@@ -454,6 +462,10 @@ pub fn csv(table: &Table, out: impl Write) -> io::Result<()> {
         let values =
             with_percentiles().flat_map(|row| Percentiles::values(row.percentiles[lane_index]));
         row.extend(values.map(|value| value.map_or_else(String::new, |value| value.to_string())));
+        if let Some(goals) = table.goals.get(lane_index) {
+            row.extend(verdict::goal_csv_cells(goals));
+            row.push(goals.passing_seed_count().to_string());
+        }
         if has_violation {
             row.push(violation_cell(shortfall, table.seeds));
         }
@@ -504,7 +516,7 @@ pub fn json(scenario: &Scenario, table: &Table) -> Value {
     });
     for (index, goals) in table.goals.iter().enumerate() {
         document["lanes"][index]["goals"] = verdict::goals_json(goals);
-        document["lanes"][index]["seeds_that_meet_goals"] = goals.passing_seed_count().into();
+        document["lanes"][index][PASSING_SEEDS_KEY] = goals.passing_seed_count().into();
     }
     if scenario.reserves_cpu() {
         document["utilisation_is_reserved"] = true.into();

@@ -3,14 +3,14 @@
 
 use super::race::cells::{describe_violation, format_cell};
 use super::race::{
-    column_headings, describe_seeds, estimate_json, interval_cells, result_marker, trim_lines,
-    undone_cell, unmarked, violation_cell,
+    PASSING_SEEDS_KEY, column_headings, describe_seeds, estimate_json, interval_cells,
+    result_marker, trim_lines, undone_cell, unmarked, violation_cell,
 };
 use super::text_table::{Column, TextTable};
 use super::{io_error, text_cell};
 use crate::race::{
-    Crossing, Curves, LaneAtLoad, LoadPoint, TURNAROUND_STATISTICS, TurnaroundStatistic, Unit,
-    WorkCounts,
+    Crossing, Curves, Goals, LaneAtLoad, LoadPoint, PassingLoads, TURNAROUND_STATISTICS,
+    TurnaroundStatistic, Unit, WorkCounts,
 };
 use serde_json::{Value, json};
 use std::fmt::Write as _;
@@ -25,26 +25,16 @@ const COLUMN_WIDTH: usize = 13;
 const INTERVAL_COLUMN_WIDTH: usize = 19;
 
 /// Returns the curves as text: a table for each measure, with a row for each load and `*` beside
-/// the best lane, followed by the loads at which the winner changes.
+/// the best lane, followed by the loads at which the winner changes. Any goals come first, with the
+/// loads at which each lane meets them.
 pub fn text(scenario: &Scenario, curves: &Curves) -> String {
-    text_with_goals(scenario, curves, &[])
-}
-
-/// Returns [`text`], beginning with the loads at which each lane meets the scenario's goals.
-/// `passing_seeds` counts the seeds that meet them all, by load and then by lane.
-pub fn text_with_goals(scenario: &Scenario, curves: &Curves, passing_seeds: &[Vec<u32>]) -> String {
     let mut out = String::new();
     // Writing to a `String` cannot fail.
-    let _ = write_text(&mut out, scenario, curves, passing_seeds);
+    let _ = write_text(&mut out, scenario, curves);
     trim_lines(&out)
 }
 
-fn write_text(
-    out: &mut String,
-    scenario: &Scenario,
-    curves: &Curves,
-    passing_seeds: &[Vec<u32>],
-) -> std::fmt::Result {
+fn write_text(out: &mut String, scenario: &Scenario, curves: &Curves) -> std::fmt::Result {
     if !scenario.title.is_empty() {
         writeln!(out, "{}", scenario.title)?;
     }
@@ -58,14 +48,7 @@ fn write_text(
     let names: Vec<_> = curves.lanes.iter().map(String::as_str).collect();
     let width = if curves.seeds > 1 { INTERVAL_COLUMN_WIDTH } else { COLUMN_WIDTH };
     let headings = column_headings(out, &names, width)?;
-    if !passing_seeds.is_empty() {
-        for (lane, heading) in headings.iter().enumerate() {
-            let passes: Vec<_> =
-                passing_seeds.iter().map(|lanes| lanes[lane] == curves.seeds).collect();
-            writeln!(out, "{heading} {}.", describe_passing_loads(curves, &passes))?;
-        }
-        writeln!(out)?;
-    }
+    write_goals(out, scenario, curves, &headings)?;
 
     let quantity = if curves.has_clients() { "latency" } else { "turnaround" };
     for measure in TURNAROUND_STATISTICS {
@@ -118,22 +101,42 @@ fn write_text(
     Ok(())
 }
 
-/// Says at which loads a lane meets its goals. `passes` has an entry for each load.
-fn describe_passing_loads(curves: &Curves, passes: &[bool]) -> String {
+/// Writes the scenario's goals, and the loads at which each lane meets them.
+fn write_goals(
+    out: &mut String,
+    scenario: &Scenario,
+    curves: &Curves,
+    headings: &[String],
+) -> std::fmt::Result {
+    if !has_goals(curves) {
+        return Ok(());
+    }
+    for goal in Goals::new(scenario).unmeasured() {
+        let wording = goal.wording();
+        writeln!(out, "goal: {}: {}", wording.label, wording.bounds)?;
+    }
+
     let seeds = if curves.seeds > 1 { " with every seed" } else { "" };
-    let passing_count = passes.iter().filter(|passes| **passes).count();
-    let first_miss = passes.iter().position(|passes| !passes);
-    match first_miss {
-        None => format!("meets all goals{seeds} at every load"),
-        Some(_) if passing_count == 0 => format!("meets all goals{seeds} at no load"),
-        Some(miss) if miss == passing_count => {
-            let [last, next] = [miss - 1, miss].map(|index| curves.points[index].rho);
-            format!("meets all goals{seeds} up to load {last}, but not from {next} on")
+    for (lane, heading) in headings.iter().enumerate() {
+        if let Some(loads) = curves.passing_loads(lane) {
+            writeln!(out, "{heading} meets all goals{seeds} {}.", describe_loads(&loads))?;
         }
-        Some(_) => {
-            let passing = curves.points.iter().zip(passes).filter(|(_, passes)| **passes);
-            let loads: Vec<_> = passing.map(|(point, _)| point.rho.to_string()).collect();
-            format!("meets all goals{seeds} only at these loads: {}", loads.join(", "))
+    }
+    writeln!(out)
+}
+
+fn has_goals(curves: &Curves) -> bool {
+    curves.passing_loads(0).is_some()
+}
+
+fn describe_loads(loads: &PassingLoads) -> String {
+    match loads {
+        PassingLoads::All => "at every load".to_owned(),
+        PassingLoads::None => "at no load".to_owned(),
+        PassingLoads::UpTo { last, next } => format!("up to load {last}, but not from {next} on"),
+        PassingLoads::Only(loads) => {
+            let loads: Vec<_> = loads.iter().map(f64::to_string).collect();
+            format!("only at these loads: {}", loads.join(", "))
         }
     }
 }
@@ -184,7 +187,8 @@ fn describe_crossing(crossing: &Crossing, seeds: u32, headings: &[String]) -> St
 /// Writes the curves as CSV, with a row for each load and lane. Columns that end in `_low` and
 /// `_high` hold the bounds of confidence intervals. If a lane leaves too much work undone, a final
 /// column `undone` holds that fraction of its work, from 0 to 1. If a lane violates safety or
-/// liveness, the column `violation` before it says so.
+/// liveness, the column `violation` before it says so. If the scenario has goals,
+/// `seeds_that_meet_goals` comes before both.
 ///
 /// # Errors
 /// Returns an error if writing to `out` fails.
@@ -199,6 +203,9 @@ pub fn csv(curves: &Curves, out: impl Write) -> io::Result<()> {
             format!("{key}_high"),
             format!("best_{key}"),
         ]);
+    }
+    if has_goals(curves) {
+        header.push(PASSING_SEEDS_KEY.to_owned());
     }
     let all_shortfalls = || curves.points.iter().flat_map(LoadPoint::shortfalls).flatten();
     let has_undone = all_shortfalls().next().is_some();
@@ -225,6 +232,7 @@ pub fn csv(curves: &Curves, out: impl Write) -> io::Result<()> {
                 row.extend(interval_cells(lane.estimate(measure)));
                 row.push((winners[measure as usize][point_index] == Some(lane_index)).to_string());
             }
+            row.extend(lane.passing_seed_count().map(|count| count.to_string()));
             if has_violation {
                 row.push(violation_cell(shortfalls[lane_index], curves.seeds));
             }
@@ -239,11 +247,16 @@ pub fn csv(curves: &Curves, out: impl Write) -> io::Result<()> {
 
 /// Returns the curves as JSON. `winners` holds the lane with the lowest mean at each load, and
 /// `clear_winners` has `null` where its lead is not significant. A lane that leaves too much work
-/// undone at a load cannot win there, and has its work counts in `shortfall`.
+/// undone at a load cannot win there, and has its work counts in `shortfall`. If the scenario has
+/// `goals`, each lane has `seeds_that_meet_goals` at each load.
 pub fn json(scenario: &Scenario, curves: &Curves) -> Value {
     let lane = |(lane, shortfall): (&LaneAtLoad, Option<WorkCounts>)| {
         let estimate_for = |measure| estimate_json(lane.estimate(measure));
-        json!({"completed": lane.completed, "mean": estimate_for(TurnaroundStatistic::Mean), "p99": estimate_for(TurnaroundStatistic::P99), "shortfall": shortfall})
+        let mut fields = json!({"completed": lane.completed, "mean": estimate_for(TurnaroundStatistic::Mean), "p99": estimate_for(TurnaroundStatistic::P99), "shortfall": shortfall});
+        if let Some(count) = lane.passing_seed_count() {
+            fields[PASSING_SEEDS_KEY] = count.into();
+        }
+        fields
     };
     let point = |point: &LoadPoint| {
         let lanes: Vec<_> = point.lanes.iter().zip(point.shortfalls()).map(lane).collect();
@@ -256,7 +269,7 @@ pub fn json(scenario: &Scenario, curves: &Curves) -> Value {
             "crossings": curves.crossings(measure),
         })
     };
-    json!({
+    let mut document = json!({
         "title": scenario.title,
         "seed": scenario.seed,
         "seeds": curves.seeds,
@@ -264,5 +277,11 @@ pub fn json(scenario: &Scenario, curves: &Curves) -> Value {
         "points": curves.points.iter().map(point).collect::<Vec<_>>(),
         "mean": measure_json(TurnaroundStatistic::Mean),
         "p99": measure_json(TurnaroundStatistic::P99),
-    })
+    });
+    if has_goals(curves) {
+        let goals = Goals::new(scenario).unmeasured().into_iter();
+        document["goals"] =
+            goals.map(|goal| json!({"name": goal.name, "bounds": goal.bounds})).collect();
+    }
+    document
 }

@@ -65,6 +65,27 @@ pub struct LaneAtLoad {
     /// Whether the values are the latencies of the clients' requests.
     #[serde(default)]
     pub(super) has_clients: bool,
+    /// The number of seeds that meet all goals of the scenario, or `None` if it has no goals.
+    #[serde(default)]
+    pub(super) passing_seed_count: Option<u32>,
+}
+
+/// The loads at which a lane meets all goals with every seed.
+#[derive(Clone, Debug, PartialEq)]
+pub enum PassingLoads {
+    /// Every load.
+    All,
+    /// No load.
+    None,
+    /// Every load up to `last`, and no higher one.
+    UpTo {
+        /// The highest load that passes.
+        last: f64,
+        /// The lowest load that fails.
+        next: f64,
+    },
+    /// Only these loads, although a lower one fails.
+    Only(Vec<f64>),
 }
 
 /// A load at which the best lane changes.
@@ -119,6 +140,12 @@ impl LoadPoint {
 }
 
 impl LaneAtLoad {
+    /// Returns the number of seeds that meet all goals of the scenario, or `None` if it has no
+    /// goals. A violation of safety or liveness counts as a miss.
+    pub fn passing_seed_count(&self) -> Option<u32> {
+        self.passing_seed_count
+    }
+
     /// Returns the mean of `measure` over the seeds, or `None` if no task was completed.
     pub fn estimate(&self, measure: TurnaroundStatistic) -> Option<Estimate> {
         Estimate::from_values(
@@ -144,6 +171,28 @@ impl Curves {
     #[doc(hidden)]
     pub fn has_clients(&self) -> bool {
         self.points.iter().flat_map(|point| &point.lanes).any(|lane| lane.has_clients)
+    }
+
+    /// Returns the loads at which `lane` meets the goals, or `None` if there is no goal or no load.
+    #[doc(hidden)]
+    pub fn passing_loads(&self, lane: usize) -> Option<PassingLoads> {
+        let mut passing = Vec::new();
+        let mut first_miss = None;
+        for point in &self.points {
+            if point.lanes.get(lane)?.passing_seed_count? == self.seeds {
+                passing.push(point.rho);
+            } else {
+                first_miss.get_or_insert(point.rho);
+            }
+        }
+
+        match (passing.last(), first_miss) {
+            (None, None) => None,
+            (None, Some(_)) => Some(PassingLoads::None),
+            (Some(_), None) => Some(PassingLoads::All),
+            (Some(&last), Some(next)) if last < next => Some(PassingLoads::UpTo { last, next }),
+            (Some(_), Some(_)) => Some(PassingLoads::Only(passing)),
+        }
     }
 
     /// Returns the best lane at each load. A tie goes to the lane that stays best longest, so that

@@ -1,5 +1,5 @@
 //! Independent runs on all cores. Results come in the order of the runs, so nothing depends on how
-//! many cores there are.
+//! many cores there are. WebAssembly has no threads, and takes one run after another.
 
 use std::num::NonZero;
 use std::sync::Mutex;
@@ -41,15 +41,20 @@ pub(super) fn run_all<T: Send, E: Send>(
         done
     };
 
-    let cores = thread::available_parallelism().map_or(1, NonZero::get).min(count);
-    let mut results: Vec<_> = thread::scope(|scope| {
-        let handles: Vec<_> = (1..cores).map(|_| scope.spawn(work)).collect();
-        let mut results = work();
-        for handle in handles {
-            results.extend(handle.join().unwrap_or_else(|panic| std::panic::resume_unwind(panic)));
-        }
-        results
-    });
+    let mut results = if cfg!(target_arch = "wasm32") {
+        work()
+    } else {
+        let cores = thread::available_parallelism().map_or(1, NonZero::get).min(count);
+        thread::scope(|scope| {
+            let handles: Vec<_> = (1..cores).map(|_| scope.spawn(work)).collect();
+            let mut results = work();
+            for handle in handles {
+                results
+                    .extend(handle.join().unwrap_or_else(|panic| std::panic::resume_unwind(panic)));
+            }
+            results
+        })
+    };
 
     results.order_by_key(|(index, _)| *index);
     results.into_iter().map(|(_, result)| result).collect()

@@ -49,7 +49,6 @@ pub(super) struct SeedOutcome {
     /// Each lane's metric values, in the order of [`RACE_METRICS`], followed by any added ones.
     pub metrics: Vec<Vec<Option<f64>>>,
     /// Each lane's goals, or an empty list if the race has none.
-    #[cfg_attr(target_arch = "wasm32", allow(dead_code))]
     pub goals: Vec<Vec<ExpectationResult>>,
     pub fingerprints: Vec<Fingerprint>,
     /// Each lane's differences in turnaround from the first lane, over the tasks that both

@@ -6,7 +6,6 @@
 //! leaves more tasks undone at higher loads; a run without one waits for all of its tasks.
 
 use super::curves::{Curves, LaneAtLoad, LoadPoint};
-#[cfg(not(target_arch = "wasm32"))]
 use super::goals::Goals;
 use super::load::{factor_for_load, offered_load, scale_arrivals};
 use super::seed_run::progress_of;
@@ -31,6 +30,7 @@ const LOADS: RangeInclusive<f64> = 0.001..=10.0;
 /// A load sweep that the caller advances incrementally.
 pub struct Sweep {
     lanes: Vec<Lane>,
+    goals: Goals,
     /// The loads ρ to run, in ascending order.
     rhos: Vec<f64>,
     curves: Curves,
@@ -40,9 +40,16 @@ pub struct Sweep {
     world: Option<World>,
 }
 
-/// The result of one run: the number of completed tasks, the value of each `TurnaroundStatistic`,
-/// the work counts, and whether the run has clients.
-type Outcome = (u64, [Option<f64>; 2], WorkCounts, bool);
+/// The result of one run.
+struct Outcome {
+    completed: u64,
+    /// The value of each `TurnaroundStatistic`.
+    values: [Option<f64>; 2],
+    work: WorkCounts,
+    has_clients: bool,
+    /// Whether the run meets all goals, or `None` if there are none.
+    meets_goals: Option<bool>,
+}
 
 /// Parses loads from a range (`0.1..0.95`), a range with a count that includes both ends
 /// (`0.1..0.95/10`), or a list (`0.5,0.8,0.9`).
@@ -132,7 +139,7 @@ impl Sweep {
         let names = lanes.iter().map(|lane| lane.setting.name.clone()).collect();
         let curves = Curves { lanes: names, seeds, points: Vec::new() };
         let world = Some(create_world(&lanes, &rhos, seeds, 0)?);
-        Ok(Self { lanes, rhos, curves, run: 0, world })
+        Ok(Self { lanes, goals: Goals::new(base), rhos, curves, run: 0, world })
     }
 
     /// Advances by about `steps` steps, and returns whether the sweep is finished.
@@ -142,7 +149,7 @@ impl Sweep {
     pub fn advance(&mut self, steps: u64) -> Result<bool, RaceError> {
         let Some(current) = &mut self.world else { return Ok(true) };
         if current.run_with_step_limit(Time::NEVER, steps.max(1), &mut ()) {
-            let outcome = outcome(current, &self.lanes[self.run % self.lanes.len()])?;
+            let outcome = outcome(current, &self.lanes[self.run % self.lanes.len()], &self.goals)?;
             self.record_outcome(outcome);
             let Self { lanes, rhos, curves, run, .. } = self;
             let has_more_runs = *run < rhos.len() * curves.seeds as usize * lanes.len();
@@ -157,9 +164,26 @@ impl Sweep {
     ///
     /// # Errors
     /// Returns an error if a lane cannot be run at some load.
-    #[cfg(not(target_arch = "wasm32"))]
-    pub fn run_to_end(self, on_progress: &(dyn Fn(f64) + Sync)) -> Result<Curves, RaceError> {
-        sweep_for_report(self, &Goals::default(), on_progress).map(|(curves, _)| curves)
+    pub fn run_to_end(mut self, on_progress: &(dyn Fn(f64) + Sync)) -> Result<Curves, RaceError> {
+        let Self { lanes, goals, rhos, .. } = &self;
+        let seeds = self.curves.seeds;
+        let execute_run = |run: usize, on_progress: &dyn Fn(f64)| {
+            let lane = &lanes[run % lanes.len()];
+            let mut world = create_world(lanes, rhos, seeds, run)?;
+            while !world.run_with_step_limit(Time::NEVER, super::PROGRESS_STEPS, &mut ()) {
+                on_progress(progress_of(&world, &lane.scenario));
+            }
+            outcome(&world, lane, goals)
+        };
+        let run_count = rhos.len() * seeds as usize * lanes.len();
+        let outcomes = super::parallel::run_all(run_count, execute_run, on_progress)?;
+
+        self.run = 0;
+        self.curves.points.clear();
+        for outcome in outcomes {
+            self.record_outcome(outcome);
+        }
+        Ok(self.curves)
     }
 
     /// Returns the finished fraction of the sweep, from 0 to 1.
@@ -177,7 +201,8 @@ impl Sweep {
     }
 
     /// Records the result of the current run and moves to the next.
-    fn record_outcome(&mut self, (completed, values, work, has_clients): Outcome) {
+    fn record_outcome(&mut self, outcome: Outcome) {
+        let Outcome { completed, values, work, has_clients, meets_goals } = outcome;
         let lane = self.run % self.lanes.len();
         let load = self.run / (self.curves.seeds as usize * self.lanes.len());
         if self.curves.points.len() == load {
@@ -190,55 +215,14 @@ impl Sweep {
         lane_results.completed += completed as f64 / f64::from(self.curves.seeds);
         lane_results.work.push(work);
         lane_results.has_clients |= has_clients;
+        if let Some(meets_goals) = meets_goals {
+            *lane_results.passing_seed_count.get_or_insert(0) += u32::from(meets_goals);
+        }
         for (runs, value) in lane_results.runs.iter_mut().zip(values) {
             runs.push(value);
         }
         self.run += 1;
     }
-}
-
-/// Runs `sweep` like [`Sweep::run_to_end`], and also returns the number of seeds that meet
-/// all `goals`, by load and then by lane. Without goals, the list of loads is empty.
-///
-/// # Errors
-/// Returns an error if a run fails.
-#[cfg(not(target_arch = "wasm32"))]
-pub fn sweep_for_report(
-    mut sweep: Sweep,
-    goals: &Goals,
-    on_progress: &(dyn Fn(f64) + Sync),
-) -> Result<(Curves, Vec<Vec<u32>>), RaceError> {
-    let lanes = &sweep.lanes;
-    let rhos = &sweep.rhos;
-    let seeds = sweep.curves.seeds;
-    let execute_run = |run: usize, on_progress: &dyn Fn(f64)| {
-        let mut world = create_world(lanes, rhos, seeds, run)?;
-        while !world.run_with_step_limit(Time::NEVER, super::PROGRESS_STEPS, &mut ()) {
-            on_progress(progress_of(&world, &lanes[run % lanes.len()].scenario));
-        }
-        let meets_goals = !goals.is_empty()
-            && goals.check(&world.view(), &world).iter().all(|goal| goal.is_met());
-        outcome(&world, &lanes[run % lanes.len()]).map(|outcome| (outcome, meets_goals))
-    };
-    let outcomes = super::parallel::run_all(
-        rhos.len() * seeds as usize * lanes.len(),
-        execute_run,
-        on_progress,
-    )?;
-
-    sweep.run = 0;
-    sweep.curves.points.clear();
-    let lane_count = sweep.lanes.len();
-    let mut passing_seeds = vec![vec![0; lane_count]; sweep.rhos.len()];
-    for (outcome, meets_goals) in outcomes {
-        let lane = sweep.run % lane_count;
-        passing_seeds[sweep.run / (lane_count * seeds as usize)][lane] += u32::from(meets_goals);
-        sweep.record_outcome(outcome);
-    }
-    if goals.is_empty() {
-        passing_seeds.clear();
-    }
-    Ok((sweep.curves(), passing_seeds))
 }
 
 /// Creates the world for the run with index `run`.
@@ -263,7 +247,7 @@ fn create_world(lanes: &[Lane], rhos: &[f64], seeds: u32, run: usize) -> Result<
     World::new(&scenario).map_err(at_rho)
 }
 
-fn outcome(world: &World, lane: &Lane) -> Result<Outcome, RaceError> {
+fn outcome(world: &World, lane: &Lane, goals: &Goals) -> Result<Outcome, RaceError> {
     // Fail if a policy script stopped the run early.
     world.check_scripts().map_err(|problem| RaceError::for_lane(lane, problem))?;
     let metrics = world.metrics();
@@ -276,7 +260,12 @@ fn outcome(world: &World, lane: &Lane) -> Result<Outcome, RaceError> {
     let values = [times.map(|times| times.mean), times.map(|times| times.p99)];
     let work = WorkCounts::at_end(&metrics, &task_counts, lane.scenario.until)
         .with_final_metrics(&|key| Facts::metric(world, key));
-    Ok((task_counts.completed, values, work, metrics.clients().is_some()))
+
+    let meets_goals = (!goals.is_empty()).then(|| {
+        !work.has_violation() && goals.check(&world.view(), world).iter().all(|goal| goal.is_met())
+    });
+    let has_clients = metrics.clients().is_some();
+    Ok(Outcome { completed: task_counts.completed, values, work, has_clients, meets_goals })
 }
 
 #[cfg(test)]

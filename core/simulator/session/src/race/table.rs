@@ -32,7 +32,6 @@ pub(crate) const TRIED_SEEDS: u64 = 3;
 
 /// The effect of the seed on the runs of a race with one seed.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-#[cfg_attr(target_arch = "wasm32", allow(dead_code))]
 pub(crate) enum SeedEffect {
     /// Another seed gives another run.
     Differs,

@@ -87,6 +87,26 @@ pub(super) fn goals_json(lane: &LaneGoals) -> Value {
     goals.into()
 }
 
+/// Returns the names of the CSV columns for [`goal_csv_cells`].
+pub(super) fn goal_columns(lane: &LaneGoals) -> Vec<String> {
+    let mut columns = Vec::new();
+    for index in 0..lane.goal_count() {
+        let name = lane.mean(index).name;
+        columns.extend([format!("goal_{name}"), format!("goal_{name}_seeds_met")]);
+    }
+    columns
+}
+
+/// Returns the mean value of each goal of a lane, and the number of seeds that meet it.
+pub(super) fn goal_csv_cells(lane: &LaneGoals) -> Vec<String> {
+    let mut cells = Vec::new();
+    for index in 0..lane.goal_count() {
+        cells.push(lane.mean(index).value.map_or_else(String::new, |value| value.to_string()));
+        cells.push(lane.met_count(index).to_string());
+    }
+    cells
+}
+
 /// Writes the opening of a race without goals: the lanes that violate a property, the winner of the
 /// most important metric, and the first metric that this winner loses.
 pub(super) fn write_leaders(out: &mut String, table: &Table, rows: &[&MetricRow]) -> Result {
