@@ -9,91 +9,17 @@ pub use switchyard_view::worker::{WorkerJob, WorkerMessage, cluster};
 
 use cluster::ClusterQuestion;
 use js_sys::{Array, Promise, Uint8Array};
-use std::rc::Rc;
 use switchyard_api::import::table::ColumnMap;
-use switchyard_api::race::{self, Curves};
-use switchyard_api::scenario::{Scenario, from_text};
+use switchyard_api::scenario::from_text;
 use switchyard_browser::Worker;
 use switchyard_text::selected_language;
 use switchyard_view::library::{self, OpenError, OpenResult};
-use switchyard_view::race::{LaneChoice, lane_settings};
 use switchyard_view::worker::raft::RaftJob;
 use switchyard_view::worker::{PLAYGROUND_WORKER_NAME, WorkerRequest, file};
 use wasm_bindgen::{JsCast, JsValue};
 use wasm_bindgen_futures::JsFuture;
 use web_sys::File;
 use yew::Callback;
-
-/// The settings of a load sweep: the range of loads, and the number of runs at each load.
-#[derive(Clone, Debug, PartialEq)]
-pub struct SweepPlan {
-    /// The lowest load.
-    pub load_min: f64,
-    /// The highest load.
-    pub load_max: f64,
-    /// Number of loads, including both ends of the range.
-    pub points: usize,
-    /// Number of seeds to run at each load.
-    pub seeds: u32,
-}
-
-impl Default for SweepPlan {
-    fn default() -> Self {
-        Self { load_min: 0.1, load_max: 0.95, points: 12, seeds: 5 }
-    }
-}
-
-impl SweepPlan {
-    /// Returns the loads to run.
-    ///
-    /// # Errors
-    /// Returns an error if the range or the number of points is invalid.
-    pub fn loads(&self) -> Result<Vec<f64>, String> {
-        Ok(race::loads_between(self.load_min, self.load_max, self.points)?)
-    }
-
-    /// Returns the job that sweeps `scenario` once for each lane (a set of policies to compare) in
-    /// `choices`.
-    ///
-    /// # Errors
-    /// Returns an error if the range or the number of points is invalid.
-    pub fn job(&self, scenario: Scenario, choices: &[LaneChoice]) -> Result<WorkerJob, String> {
-        let settings = lane_settings(&scenario, choices);
-        Ok(WorkerJob::Sweep {
-            scenario: Box::new(scenario),
-
-            settings,
-            // A load is called ρ (rho) in queueing theory.
-            rhos: self.loads()?,
-            seeds: self.seeds,
-            language: selected_language(),
-        })
-    }
-}
-
-/// The progress of a sweep.
-#[derive(Clone, Debug, Default, PartialEq)]
-pub enum SweepStatus {
-    /// No sweep was requested.
-    #[default]
-    Idle,
-    /// A sweep in progress, with the completed fraction (0 to 1) and the results so far.
-    Running(f64, Rc<Curves>),
-    /// A sweep that has ended, with its results.
-    Done(Rc<Curves>),
-    /// A failed sweep, with the error message.
-    Failed(String),
-}
-
-impl SweepStatus {
-    /// Returns the results so far, if there are any.
-    pub fn curves(&self) -> Option<&Rc<Curves>> {
-        match self {
-            Self::Running(_, curves) | Self::Done(curves) => Some(curves),
-            Self::Idle | Self::Failed(_) => None,
-        }
-    }
-}
 
 /// A handle to a background web worker. Dropping the handle terminates the worker.
 pub struct BackgroundWorker(Worker);
@@ -234,39 +160,4 @@ pub async fn parse_file(name: &str, bytes: &[u8], columns: Option<&ColumnMap>) -
     file::decode(
         &JsFuture::from(reply).await.map(text).map_err(|error| OpenError::from(text(error)))?,
     )
-}
-
-#[cfg(test)]
-mod tests {
-    use super::*;
-
-    #[test]
-    fn sweep_job_and_curves_round_trip_through_json() {
-        let scenario = library::builtin_scenario(0).unwrap();
-        let choice = LaneChoice::new(scenario.policies.clone(), Vec::new());
-        let plan = SweepPlan { load_min: 0.2, load_max: 0.4, points: 2, seeds: 1 };
-        let job = plan.job(scenario.clone(), &[choice.clone(), choice]).unwrap();
-        let WorkerJob::Sweep { settings: expected_settings, .. } = &job else { panic!("no sweep") };
-        let expected_settings = expected_settings.clone();
-        let WorkerJob::Sweep { scenario: decoded, settings, rhos: loads, seeds, .. } =
-            from_text(&serde_json::to_string(&job).unwrap()).unwrap()
-        else {
-            panic!("no sweep")
-        };
-        assert_eq!(&*decoded, &scenario);
-        assert_eq!(&loads, &vec![0.2, 0.4]);
-        assert_eq!(seeds, 1);
-        assert_eq!(settings, expected_settings);
-        let mut sweep = race::Sweep::new(&decoded, &settings, loads, seeds).unwrap();
-        while !sweep.advance(u64::MAX).unwrap() {}
-        let text = serde_json::to_string(&WorkerMessage::Progress(0.25, sweep.curves())).unwrap();
-        match from_text(&text).unwrap() {
-            WorkerMessage::Progress(progress, curves) => {
-                assert_eq!((progress, curves), (0.25, sweep.curves()))
-            }
-            _ => panic!("{text}"),
-        }
-        assert!(matches!(from_text("\"Ready\"").unwrap(), WorkerMessage::Ready));
-        assert!(SweepPlan { load_min: 0.9, ..plan }.loads().is_err());
-    }
 }

@@ -4,20 +4,22 @@
 //! The time, the address, the stored values and the answers of workers all come in as data, so
 //! native tests can play the page.
 //!
-//! A [`Page`] has two parts. [`Common`] is the run with everything that all modes share. Each
-//! [`Mode`] has a state of its own, and is given only `Common`, so it cannot reach another mode.
+//! [`Common`] is the run with everything that all modes share. Each [`Mode`] and each [`Tool`] has a
+//! state of its own, and is given only `Common`, so it cannot reach another.
 //!
 //! | module | what it is |
 //! | --- | --- |
-//! | `event`, `effect`, `mode`, `program` | what comes in; what goes out; what a mode and a program must supply |
+//! | `event`, `effect`, `mode`, `tool`, `program` | what comes in; what goes out; what a mode, a tool and a program must supply |
 //! | `common` | the methods that every mode needs |
 //! | `machine`, `mode_stack` | the way of an event through the modes |
 //! | `runs`, `history`, `opening` | the one way to replace the run; the address that is written; the address that is read |
-//! | `autosave`, `recording` | the unsaved run; the recorded story |
+//! | `autosave` | the unsaved run |
+//! | `racing`, `presentation`, `recording` | the tools |
 //! | `commands`, and the other files | what each command changes |
 
 mod effect;
 mod event;
+mod tool;
 mod program;
 mod common;
 mod mode;
@@ -52,8 +54,12 @@ pub use effect::{Effect, HostMessage, Job, Timer, WorkerId};
 pub use event::{Answer, Device, Event, Focus};
 pub use frame_loop::PANEL_INTERVAL_MIN_MS;
 pub use mode::{Mode, Opened, Opener, Opening, Response};
+pub use presentation::PresentationTool;
 pub use program::Program;
+pub use racing::RaceTool;
+pub use recording::RecorderTool;
 pub use runs::{NewRun, RunChange};
+pub use tool::Tool;
 
 use crate::address::Address;
 use crate::shell::announcer::Announcer;
@@ -74,6 +80,7 @@ use switchyard_view::player::Player;
 pub struct Page {
     common: Common,
     modes: ModeStack,
+    tools: Vec<Box<dyn Tool>>,
     clock: FrameClock,
     /// The source of announcements for screen readers.
     announcer: Announcer,
@@ -116,8 +123,6 @@ pub struct Common {
     loading_file: Option<String>,
     /// The note that names the chosen sheet, if the last file was a workbook with several.
     sheet_note: Option<String>,
-    /// The worker of the race's sweep in progress, if any.
-    sweep_worker: Option<WorkerId>,
     /// The scenario on whose missed goals a worker experiments, until the result arrives.
     experiments: Option<(Rc<Scenario>, WorkerId)>,
     /// The number of workers that have been named so far.

@@ -25,11 +25,15 @@ extern "C" {
     pub fn data_url(svg: &str) -> String;
 }
 
-/// Downloads `text` as a file called `name`.
+/// Downloads `text` as a file called `name`. As on the command line, a CSV file that is not pure
+/// ASCII gets the byte order mark that Excel needs.
 ///
 /// # Errors
 /// Returns an error with the browser's message if the download cannot be started.
 pub fn text(text: &str, name: &str) -> Result<(), String> {
+    if name.ends_with(".csv") && !text.is_ascii() {
+        return save_blob(&JsValue::from_str(&format!("\u{feff}{text}")), name);
+    }
     save_blob(&JsValue::from_str(text), name)
 }
 

@@ -1,10 +1,16 @@
 //! The export dialog. It saves figures and data for the simulated time at which it was opened, and
-//! an interval of the run as an animated `clip`.
+//! an interval of the run as an animated `clip`. Of runs that stand side by side it saves the `table`,
+//! and the user chooses one of these `shown_runs` for the other files.
 //!
 //! The background worker generates the files, and a figure is previewed before it is saved. A run
 //! yields the same file as with `switchyard-site figure`, byte for byte.
 
 mod clip;
+mod shown_runs;
+mod table;
+
+pub use shown_runs::ShownRun;
+pub use table::ShownTable;
 
 use crate::background::{BackgroundWorker, WorkerJob, WorkerMessage};
 use crate::browser::save;
@@ -15,12 +21,12 @@ use crate::widgets::form::{checkbox, labelled_select};
 use clip::ClipExport;
 use std::collections::VecDeque;
 use std::rc::Rc;
-use switchyard_api::link::RunLink;
 use switchyard_view::numbers::format_time;
 use switchyard_view::still::{
-    self, ColourScheme, DataExport, ExportRequest, FigureKind, FigureOptions, TableOfJobs,
+    ColourScheme, DataExport, ExportRequest, FigureKind, FigureOptions, TableOfJobs,
 };
 use switchyard_view::text::Text;
+use table::TableExport;
 use yew::{Component, Context, Html, html};
 
 /// The selectable scale factors of a PNG relative to its SVG.
@@ -28,6 +34,8 @@ const SCALES: [u32; 4] = [1, 2, 3, 4];
 
 /// A message to the export dialog.
 pub enum Msg {
+    /// Selects the run with this index.
+    Run(usize),
     /// Selects the kind of figure.
     Kind(FigureKind),
     /// Selects the colour scheme.
@@ -59,12 +67,12 @@ enum ExportPurpose {
 
 /// The export dialog component.
 pub struct ExportDialog {
-    /// The run as an encoded link, at the time when the dialog was opened.
-    run: String,
-    /// The beginning of the files' names, which has the policy if the run is a table of jobs.
-    file_prefix: String,
-    /// The simulated time of the export, formatted for file names.
-    timestamp: String,
+    /// The runs on the screen, at the time when the dialog was opened.
+    runs: Vec<ShownRun>,
+    /// The index of the selected run.
+    run_index: usize,
+    /// The encoded link of the selected run.
+    fragment: String,
     kind: FigureKind,
     colour_scheme: ColourScheme,
     scale: u32,
@@ -83,30 +91,30 @@ impl Component for ExportDialog {
     type Properties = Scene;
 
     fn create(cx: &Context<Self>) -> Self {
-        let session = cx.props().frame.session();
-        let hash = session.fingerprint().value();
-        let run = RunLink::from_branch(&session, session.now(), Some(hash)).encode();
+        let Scene { frame, ui, .. } = cx.props();
+        let (runs, run_index) = ShownRun::all(cx.props());
+        let run = &runs[run_index];
 
         // Start with what is on screen: the chart of the table of jobs, the picture for the
         // scenario's topic, or the stage (the diagram of the whole cluster).
-        let Scene { frame, ui, .. } = cx.props();
-        let table = TableOfJobs::from_frame(frame);
-        let shows_table = table.is_some() && ui.mode.hides_run;
+        let shows_table = ui.mode.hides_run && TableOfJobs::from_frame(frame).is_some();
+        let shows_picture = match ui.overlay(frame) {
+            Some(Overlay::Race(_)) => ui.has_picture(frame),
+            Some(Overlay::Compare(_)) => false,
+            None => ui.shows_picture(frame) && !run.has_all_protocols,
+        };
         let kind = if shows_table {
             FigureKind::Gantt
-        } else if ui.shows_picture(frame) {
+        } else if shows_picture {
             FigureKind::TopicPicture
         } else {
             FigureKind::Stage
         };
 
         let mut export = Self {
-            run,
-            file_prefix: match table {
-                Some(table) => format!("switchyard-{}", table.file_key()),
-                None => "switchyard".to_owned(),
-            },
-            timestamp: format_time(session.now()).replace(':', "-"),
+            fragment: run.link.encode(),
+            runs,
+            run_index,
             kind,
             colour_scheme: ColourScheme::Light,
             scale: 2,
@@ -124,6 +132,13 @@ impl Component for ExportDialog {
 
     fn update(&mut self, cx: &Context<Self>, msg: Msg) -> bool {
         match msg {
+            Msg::Run(index) => {
+                self.run_index = index;
+                self.fragment = self.run().link.encode();
+                if self.run().has_all_protocols {
+                    self.kind = FigureKind::Stage;
+                }
+            }
             Msg::Kind(kind) => self.kind = kind,
             Msg::SetColourScheme(colour_scheme) => self.colour_scheme = colour_scheme,
             Msg::Caption(caption) => self.caption = caption,
@@ -141,7 +156,8 @@ impl Component for ExportDialog {
                 return true;
             }
             Msg::SaveData(data) => {
-                let name = format!("{}-{}.{}", self.file_prefix, self.timestamp, data.extension());
+                let name =
+                    format!("{}-{}.{}", self.run().file_prefix, self.timestamp(), data.extension());
                 self.send_request(cx, data.extension(), ExportPurpose::File(data, name));
                 return true;
             }
@@ -165,6 +181,9 @@ impl Component for ExportDialog {
     fn view(&self, cx: &Context<Self>) -> Html {
         let scene = cx.props();
         let link = cx.link();
+        let is_one_run = !self.run().has_all_protocols;
+        let runs = self.runs.iter().enumerate();
+        let runs: Vec<_> = runs.map(|(index, run)| (index.to_string(), run.name.clone())).collect();
         let kinds = FigureKind::ALL
             .map(|kind| (kind.key().to_owned(), scene.translate(kind.label()).to_owned()));
         let scheme_labels = [Text::ExportThemeLight, Text::ExportThemeDark, Text::ExportThemePrint];
@@ -187,12 +206,18 @@ impl Component for ExportDialog {
         let lacks_preview = self.svg.is_none();
         html! {
             <Modal scene={scene.clone()} title={Text::ExportTitle} name="export-sheet">
-                if let Some(note) = describe_unsaved_runs(scene) {
+                if let Some(note) = describe_unsaved_baseline(scene) {
                     <p class="export-note" data-testid="export-note">{ note }</p>
                 }
+                <TableExport ..scene.clone() />
                 <div class="export">
                     <div class="export-choices">
-                        { labelled_select(scene, Text::ExportKind, "export-kind", &kinds, self.kind.key(), on_kind) }
+                        if runs.len() > 1 {
+                            { labelled_select(scene, Text::ExportRun, "export-run", &runs, &self.run_index.to_string(), link.callback(Msg::Run)) }
+                        }
+                        if is_one_run {
+                            { labelled_select(scene, Text::ExportKind, "export-kind", &kinds, self.kind.key(), on_kind) }
+                        }
                         { labelled_select(scene, Text::ExportTheme, "export-dress", &scheme_options, self.colour_scheme.class_name(), on_scheme) }
                         { labelled_select(scene, Text::ExportScale, "export-scale", &scales, &self.scale.to_string(), on_scale) }
                         { checkbox(scene, Text::ExportCaption, "export-caption", self.caption, link.callback(Msg::Caption)) }
@@ -206,15 +231,17 @@ impl Component for ExportDialog {
                         </div>
                         // A storyboard shows all key events of the run at once, so it has no clip.
                         if self.kind != FigureKind::Storyboard {
-                            <ClipExport scene={scene.clone()} request={self.build_request(cx, self.kind.key())} />
+                            <ClipExport scene={scene.clone()} request={self.build_request(cx, self.kind.key())} file_prefix={self.run().file_prefix.clone()} />
                         }
-                        <h3>{ scene.translate(Text::ExportData) }</h3>
-                        <div class="export-files">
-                            { for DataExport::ALL.map(|data| html! {
-                                <button class="plain boxed" data-testid={format!("save-{}", data.extension())}
-                                    onclick={link.callback(move |_| Msg::SaveData(data))}>{ scene.translate(data.label()) }</button>
-                            }) }
-                        </div>
+                        if is_one_run {
+                            <h3>{ scene.translate(Text::ExportData) }</h3>
+                            <div class="export-files">
+                                { for DataExport::ALL.map(|data| html! {
+                                    <button class="plain boxed" data-testid={format!("save-{}", data.extension())}
+                                        onclick={link.callback(move |_| Msg::SaveData(data))}>{ scene.translate(data.label()) }</button>
+                                }) }
+                            </div>
+                        }
                     </div>
                     <div class="export-preview" data-dress={self.colour_scheme.class_name()} data-testid="export-preview" aria-busy={lacks_preview.to_string()}>{ self.preview(scene) }</div>
                 </div>
@@ -224,17 +251,26 @@ impl Component for ExportDialog {
 }
 
 impl ExportDialog {
+    fn run(&self) -> &ShownRun {
+        &self.runs[self.run_index]
+    }
+
+    /// Returns the simulated time of the export, formatted for file names.
+    fn timestamp(&self) -> String {
+        format_time(self.run().link.at).replace(':', "-")
+    }
+
     /// Returns a request with the current options. `output_key` is the key of a figure kind or the
     /// extension of a data format.
     fn build_request(&self, cx: &Context<Self>, output_key: &str) -> ExportRequest {
         ExportRequest {
-            run_fragment: self.run.clone(),
+            run_fragment: self.fragment.clone(),
             format: output_key.to_owned(),
             lang: cx.props().ui.lang.tag().to_owned(),
             colour_scheme: self.colour_scheme.class_name().to_owned(),
             width: FigureOptions::default().width,
             caption: self.caption,
-            link: self.link.then(|| page_url::current().with_fragment(&self.run)),
+            link: self.link.then(|| page_url::current().with_fragment(&self.fragment)),
         }
     }
 
@@ -294,7 +330,7 @@ impl ExportDialog {
 
     fn save(&mut self, cx: &Context<Self>, as_png: bool) {
         let Some(svg) = &self.svg else { return };
-        let name = format!("{}-{}-{}", self.file_prefix, self.kind.key(), self.timestamp);
+        let name = format!("{}-{}-{}", self.run().file_prefix, self.kind.key(), self.timestamp());
         if as_png {
             self.send_request(cx, self.kind.key(), ExportPurpose::Png(format!("{name}.png")));
         } else {
@@ -317,19 +353,13 @@ impl ExportDialog {
     }
 }
 
-/// Says which run is saved, if the page shows several.
-fn describe_unsaved_runs(scene: &Scene) -> Option<String> {
+/// Says which run is saved, if the page compares its results with those of another setting.
+fn describe_unsaved_baseline(scene: &Scene) -> Option<String> {
     let Scene { frame, ui, .. } = scene;
-    match ui.overlay(frame) {
-        Some(Overlay::Race(_)) => {
-            Some(scene.translate_with(Text::ExportWithoutRace, &[&still::title(frame, ui.lang)]))
-        }
-        Some(Overlay::Compare(_)) => Some(scene.translate(Text::ExportWithoutBranch).to_owned()),
-        // A ghost is part of its picture, also in a saved figure.
-        None if ui.mode.hides_run || frame.ghost.is_some() => None,
-        None => {
-            let [name, other_name] = &scene.knob_comparison.comparison.as_ref()?.names;
-            Some(scene.translate_with(Text::ExportWithoutBaseline, &[name, other_name]))
-        }
+    // A ghost is part of its picture, also in a saved figure.
+    if ui.overlay(frame).is_some() || ui.mode.hides_run || frame.ghost.is_some() {
+        return None;
     }
+    let [name, other_name] = &scene.knob_comparison.comparison.as_ref()?.names;
+    Some(scene.translate_with(Text::ExportWithoutBaseline, &[name, other_name]))
 }

@@ -3,6 +3,7 @@
 use super::browser::Browser;
 use crate::modes::jobs::{JobsRequest, PracticeRequest, SettingField};
 use crate::state::cluster::{ClusterDump, DumpSource};
+use crate::state::race::RaceRequest;
 use crate::state::{Command, Dialog, Layout};
 use switchyard_api::clock::Time;
 use switchyard_api::jobs::table::Column;
@@ -175,7 +176,7 @@ fn a_figure_never_writes_its_address() {
 #[test]
 fn the_address_of_an_exercise_ends_a_race() {
     let mut browser = Browser::open("play/#convoy-fcfs");
-    browser.send(Command::Race(true));
+    browser.send(Command::Race(RaceRequest::Open));
     assert!(browser.ui().race.is_some());
 
     browser.follow("play/#exercise=queues");

@@ -13,7 +13,7 @@ use crate::state::draft::{DraftEdit, DraftId};
 use crate::state::offer::SaveCommand;
 use crate::state::picture::PictureRequest;
 use crate::state::present::PresentRequest;
-use crate::state::race::{LaneRequest, RaceTab, SweepRequest};
+use crate::state::race::{LaneRequest, RaceRequest, RaceTab, SweepRequest};
 use crate::state::recorder::{RecorderRequest, StoryEdit};
 use crate::state::{Command, Dialog, Direction, Layout, Pane, SelectedItem};
 use crate::state::{column_mapping, database};
@@ -123,11 +123,11 @@ fn playback_commands(rng: &mut Rng, browser: &Browser) -> Vec<Command> {
         Command::RemoveBreakpoint(0),
         Command::TryPolicy(policy),
         Command::SetKnob(rng.below(4) as usize),
-        Command::Race(rng.below(3) > 0),
-        Command::RaceExactPredictor,
-        Command::ShowRaceTab(pick(rng, &RaceTab::ALL)),
-        Command::Lanes(pick(rng, &lane_requests)),
-        Command::Sweep(pick(rng, &[SweepRequest::Start, SweepRequest::Cancel])),
+        Command::Race(if rng.below(3) > 0 { RaceRequest::Open } else { RaceRequest::Close }),
+        Command::Race(RaceRequest::OpenAgainstExactLengths),
+        Command::Race(RaceRequest::ShowTab(pick(rng, &RaceTab::ALL))),
+        Command::Race(RaceRequest::Lanes(pick(rng, &lane_requests))),
+        Command::Race(RaceRequest::Sweep(pick(rng, &[SweepRequest::Start, SweepRequest::Cancel]))),
         Command::Present(pick(
             rng,
             &[PresentRequest::Begin, PresentRequest::End, PresentRequest::Cue(direction)],

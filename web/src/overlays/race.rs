@@ -15,7 +15,7 @@ mod sweep;
 use crate::boards::resilience;
 use crate::browser;
 use crate::stage::picture::lane_picture;
-use crate::state::race::{LaneRequest, Race, RaceTab};
+use crate::state::race::{LaneRequest, Race, RaceRequest, RaceTab};
 use crate::state::{Command, Scene};
 use crate::widgets::icons::icon;
 use crate::widgets::notes;
@@ -37,7 +37,7 @@ pub fn race(scene: &Scene, race: &Race) -> Html {
     let add = if full {
         Callback::noop()
     } else {
-        scene.command_callback(Command::Lanes(LaneRequest::Add))
+        scene.command_callback(Command::Race(RaceRequest::Lanes(LaneRequest::Add)))
     };
     html! {
         <section class="race" id="stage" data-testid="race-view" aria-label={scene.translate(Text::Race)} tabindex="-1">
@@ -49,7 +49,7 @@ pub fn race(scene: &Scene, race: &Race) -> Html {
                 <span class="fill"></span>
                 <button class="plain boxed" data-testid="add-lane" aria-disabled={full.to_string()} onclick={add}
                     title={scene.translate(if full { Text::LanesFull } else { Text::AddLane })}>{ icon("faster") }{ scene.translate(Text::AddLane) }</button>
-                <button class="plain boxed" data-testid="close-race" onclick={scene.command_callback(Command::Race(false))}
+                <button class="plain boxed" data-testid="close-race" onclick={scene.command_callback(Command::Race(RaceRequest::Close))}
                     title={format!("{} (v)", scene.translate(Text::CloseRace))}>{ icon("close") }<span class="word">{ scene.translate(Text::CloseRace) }</span></button>
             </header>
             <div class="race-body" role="tabpanel" id="race-body" aria-labelledby={format!("race-{}", race.tab.key())}>{ body }</div>
@@ -65,13 +65,13 @@ fn tab_button(scene: &Scene, active_tab: RaceTab, tab: RaceTab) -> Html {
         if ["ArrowRight", "ArrowLeft", "Home", "End"].contains(&event.key().as_str()) {
             event.prevent_default();
             browser::focus(&format!("race-{}", other.key()));
-            emit.emit(Command::ShowRaceTab(other));
+            emit.emit(Command::Race(RaceRequest::ShowTab(other)));
         }
     };
     html! {
         <button key={tab.key()} class={classes!("tab", current.then_some("current"))} role="tab" id={format!("race-{}", tab.key())}
             data-testid={format!("race-{}", tab.key())} aria-selected={current.to_string()} aria-controls="race-body"
-            tabindex={if current { "0" } else { "-1" }} onclick={scene.command_callback(Command::ShowRaceTab(tab))} {onkeydown}>
+            tabindex={if current { "0" } else { "-1" }} onclick={scene.command_callback(Command::Race(RaceRequest::ShowTab(tab)))} {onkeydown}>
             { scene.translate(tab.label()) }
         </button>
     }

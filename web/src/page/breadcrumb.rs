@@ -1,5 +1,6 @@
 //! The web page's UI commands as the breadcrumbs of a crash report.
 
+use crate::state::race::RaceRequest;
 use crate::state::{Command, SelectedItem};
 use switchyard_api::scenario::Input;
 
@@ -55,13 +56,8 @@ pub fn describe_command(command: &Command) -> String {
         Command::ShowPicture(_) | Command::Picture(_) => "picture",
         Command::Share => "share",
         Command::ToggleDialog(_) | Command::CloseDialog => "dialog",
-        // A race compares sets of policies, called lanes, side by side.
-        Command::Race(_)
-        | Command::RaceExactPredictor
-        | Command::ShowRaceTab(_)
-        | Command::Lanes(_) => "race",
-        // A sweep repeats the run over a range of parameter values.
-        Command::Sweep(_) => "sweep",
+        Command::Race(RaceRequest::Sweep(_)) => "sweep",
+        Command::Race(_) => "race",
         Command::OpenBuilder(_) => "builder",
         Command::Mode(_) => "use the mode",
         Command::CloseMode => "close the mode",

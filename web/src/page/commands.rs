@@ -47,7 +47,8 @@ impl Common {
                 self.select(subject);
             }
             Command::Picture(request) => self.on_picture_request(request),
-            Command::Present(PresentRequest::End) => self.end_presentation(),
+            // A story asks for this also in a program without presentations.
+            Command::Present(PresentRequest::End) => {}
             Command::ToggleDialog(dialog) => {
                 self.ui_mut().dialog = if self.ui.dialog == dialog { Dialog::None } else { dialog }
             }
@@ -81,8 +82,24 @@ impl Common {
 
     /// Ends the comparisons with other policies (the race) and with another history (a branch).
     pub fn end_comparisons(&mut self) {
-        self.end_race();
+        if self.ui_mut().race.take().is_some() {
+            self.note_stale_address();
+        }
+        self.player.end_race();
         self.player.compare_branch(None);
+    }
+
+    /// Closes everything that would cover the picture of a story.
+    pub fn clear_page_for_story(&mut self) {
+        self.end_comparisons();
+        let ui = self.ui_mut();
+        ui.exercise = None;
+        ui.dialog = Dialog::None;
+        ui.pane = Pane::Stage;
+        ui.prefers_picture = Some(true);
+        if let Some(embed) = &mut ui.embed {
+            embed.starts_with_picture = true;
+        }
     }
 
     pub(super) fn apply_input(&mut self, input: Input) {
@@ -112,9 +129,8 @@ impl Common {
         if self.ui.takeover == Takeover::NotOffered && !input.sets_policy() && !sets_load {
             self.ui_mut().takeover = Takeover::Offered;
         }
-        match self.player.apply_input(input) {
-            Ok(_) => self.program.follow_with_race(false, self),
-            Err(rejected) => self.report_rejection(Err(rejected)),
+        if let Err(rejected) = self.player.apply_input(input) {
+            self.report_rejection(Err(rejected));
         }
     }
 
@@ -125,7 +141,6 @@ impl Common {
             self.ui_mut().takeover = Takeover::Offered;
         }
         let result = self.player.apply_inputs(inputs);
-        self.program.follow_with_race(false, self);
         self.report_rejection(result);
     }
 
@@ -153,11 +168,9 @@ impl Common {
         } else if self.ui.banner.is_some() {
             self.ui_mut().banner = None;
         } else if self.ui.presentation.is_some() {
-            self.end_presentation();
-        } else if self.frame.compared.is_some() {
-            self.player.compare_branch(None);
-        } else if self.ui.race.is_some() {
-            self.end_race();
+            self.ui_mut().presentation = None;
+        } else if self.frame.compared.is_some() || self.ui.race.is_some() {
+            self.end_comparisons();
         } else {
             self.select(SelectedItem::System);
             self.ui_mut().pane = Pane::Stage;

@@ -53,7 +53,6 @@ impl Common {
             embedding: Embedding::default(),
             loading_file: None,
             sheet_note: None,
-            sweep_worker: None,
             experiments: None,
             worker_count: 0,
         }

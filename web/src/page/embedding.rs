@@ -236,7 +236,6 @@ impl Common {
 
         self.player.replace(player);
         self.note_revision();
-        self.stop_sweep();
         let ui = self.ui_mut();
         ui.theme = theme;
         // A figure looks as its author has made it, whatever the reader has chosen in the playground.

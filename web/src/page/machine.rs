@@ -1,4 +1,5 @@
-//! The way of an event: through the open mode, the program's other modes, and the common state.
+//! The way of an event: through the open mode, the program's other modes, its tools, and the common
+//! state.
 
 use super::breadcrumb::describe_command;
 use super::effect::{Effect, HostMessage, Timer};
@@ -50,8 +51,13 @@ impl Page {
         let mut common = Common::new(program, opening_player(), ui, address, device);
         common.read_student();
         common.note_revision();
-        let modes = ModeStack::default();
-        Self { common, modes, clock: FrameClock::default(), announcer: Announcer::default() }
+        Self {
+            common,
+            modes: ModeStack::default(),
+            tools: program.tools(),
+            clock: FrameClock::default(),
+            announcer: Announcer::default(),
+        }
     }
 
     /// Opens what the address names.
@@ -192,7 +198,9 @@ impl Page {
             Command::Reset if common.ui.embed.is_some() => self.reset_figure(),
             _ if self.modes.open(Opening::Command(&command), common) => {}
             _ => {
-                common.execute(command);
+                if !self.tools.iter_mut().any(|tool| tool.on_command(&command, common)) {
+                    common.execute(command);
+                }
                 self.modes.settle(None, common);
             }
         }
@@ -225,6 +233,7 @@ impl Page {
                 return false;
             }
             Answer::Timer(Timer::Toast) => common.ui_mut().toast.take().is_some(),
+            _ if self.tools.iter_mut().any(|tool| tool.on_answer(&answer, common)) => true,
             _ => match self.modes.answer(&answer, common) {
                 Response::Pass => common.program.on_answer(answer, common),
                 response => response != Response::Unchanged,
@@ -348,6 +357,9 @@ impl Page {
     /// Brings the player's options, the frame and the announcement up to date after a change.
     pub(super) fn update_frame(&mut self) {
         let common = &mut self.common;
+        for tool in &mut self.tools {
+            tool.before_frame(common);
+        }
         common.settle_picture();
         common.player.set_playback_options(
             common.ui.has_auto_slowdown(),
@@ -372,6 +384,9 @@ impl Page {
         common.frame = common.player.frame();
         self.modes.tell_top(common, |mode, common| mode.after_frame(common));
         common.program.after_frame(common);
+        for tool in &mut self.tools {
+            tool.after_frame(common);
+        }
         common.post_events_to_host();
         common.ask(Effect::Render);
     }

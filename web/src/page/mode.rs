@@ -1,7 +1,7 @@
 //! The interface of a mode. A mode decides what fills the page between its bars.
 //!
-//! Races, comparisons, exercises, presentations and the recorder are no modes. They belong to the
-//! run, and combine with several modes.
+//! Comparisons, exercises and the [tools](super::Tool) are no modes. They belong to the run, and
+//! combine with several modes.
 
 use super::Common;
 use super::event::Answer;

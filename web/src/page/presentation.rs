@@ -1,73 +1,76 @@
-//! Request handling for presentation mode. The mode uses fullscreen if the browser allows it, and
+//! The tool that presents a run. It uses fullscreen if the browser allows it, and the presentation
 //! ends when fullscreen does.
 
 use super::Common;
 use super::effect::Job;
+use super::tool::Tool;
 use crate::state::present::{PresentRequest, Presentation};
-use crate::state::{Dialog, Direction, Pane};
+use crate::state::{Command, Dialog, Direction, Pane};
 use switchyard_view::text::Text;
 use switchyard_view::theme::Theme;
 
 /// Time limit for finding the next cue (a point at which the presentation pauses), in milliseconds.
 const CUE_SEARCH_LIMIT_MS: f64 = 2_000.0;
 
-impl Common {
-    pub(super) fn on_presentation_request(&mut self, request: PresentRequest) {
-        let presentation = self.ui.presentation;
-        match (request, presentation) {
-            (PresentRequest::Begin, _) => {
-                let dark = match self.ui.theme {
-                    Theme::Auto => self.device.prefers_dark,
-                    theme => theme == Theme::Dark,
-                };
+/// The tool for [`Ui::presentation`](crate::state::Ui::presentation).
+#[derive(Default)]
+pub struct PresentationTool {
+    has_asked_for_fullscreen: bool,
+}
 
-                self.end_comparisons();
-                let ui = self.ui_mut();
-                ui.dialog = Dialog::None;
-                ui.banner = None;
-                // The stage is the animated picture of the run.
-                ui.pane = Pane::Stage;
-                ui.presentation = Some(Presentation { dark, blank: false });
-            }
-            (PresentRequest::End, _) => self.end_presentation(),
-            (PresentRequest::ToggleDark, Some(presentation)) => {
-                self.ui_mut().presentation =
-                    Some(Presentation { dark: !presentation.dark, ..presentation })
-            }
-            (PresentRequest::Blank, Some(presentation)) => {
-                self.ui_mut().presentation =
-                    Some(Presentation { blank: !presentation.blank, ..presentation })
-            }
+impl Tool for PresentationTool {
+    fn on_command(&mut self, command: &Command, common: &mut Common) -> bool {
+        let Command::Present(request) = command else { return false };
+        match (request, &mut common.ui_mut().presentation) {
+            (PresentRequest::Begin, _) => begin(common),
+            (PresentRequest::End, presentation) => *presentation = None,
+            (PresentRequest::ToggleDark, Some(presentation)) => presentation.dark ^= true,
+            (PresentRequest::Blank, Some(presentation)) => presentation.blank ^= true,
             (PresentRequest::Cue(direction), Some(presentation)) => {
-                self.ui_mut().presentation = Some(Presentation { blank: false, ..presentation });
-                self.go_to_cue(direction);
+                presentation.blank = false;
+                go_to_cue(*direction, common);
             }
             (_, None) => {}
         }
 
-        if self.ui.presentation.is_some() {
+        if common.ui.presentation.is_some() {
             // A presentation opened from a link starts without fullscreen, which browsers only
             // grant after a key press or a click.
-            self.ask_job(Job::Fullscreen(true));
+            self.has_asked_for_fullscreen = true;
+            common.ask_job(Job::Fullscreen(true));
         }
+        true
     }
 
-    /// Ends the presentation, if there is one.
-    pub fn end_presentation(&mut self) {
-        if self.ui.presentation.is_some() {
-            self.ui_mut().presentation = None;
-            self.ask_job(Job::Fullscreen(false));
+    fn before_frame(&mut self, common: &mut Common) {
+        if common.ui.presentation.is_none() && std::mem::take(&mut self.has_asked_for_fullscreen) {
+            common.ask_job(Job::Fullscreen(false));
         }
     }
+}
 
-    fn go_to_cue(&mut self, direction: Direction) {
-        match direction {
-            Direction::Back => self.player.back_to_cue(),
-            Direction::Forward => {
-                let is_out_of_time = self.device.deadline(CUE_SEARCH_LIMIT_MS);
-                if !self.player.play_to_cue(self.device.prefers_reduced_motion, is_out_of_time) {
-                    self.show_toast(self.translate(Text::NoMoreEvents));
-                }
+fn begin(common: &mut Common) {
+    let dark = match common.ui.theme {
+        Theme::Auto => common.device.prefers_dark,
+        theme => theme == Theme::Dark,
+    };
+
+    common.end_comparisons();
+    let ui = common.ui_mut();
+    ui.dialog = Dialog::None;
+    ui.banner = None;
+    // The stage is the animated picture of the run.
+    ui.pane = Pane::Stage;
+    ui.presentation = Some(Presentation { dark, blank: false });
+}
+
+fn go_to_cue(direction: Direction, common: &mut Common) {
+    match direction {
+        Direction::Back => common.player.back_to_cue(),
+        Direction::Forward => {
+            let is_out_of_time = common.device.deadline(CUE_SEARCH_LIMIT_MS);
+            if !common.player.play_to_cue(common.device.prefers_reduced_motion, is_out_of_time) {
+                common.show_toast(common.translate(Text::NoMoreEvents));
             }
         }
     }

@@ -3,6 +3,7 @@
 use super::Common;
 use super::event::Answer;
 use super::mode::Opener;
+use super::tool::Tool;
 use crate::shell::host_messages::HostRequest;
 use crate::state::exercise::ActiveExercise;
 use crate::state::{Command, Extras, Ui, share};
@@ -15,6 +16,11 @@ use switchyard_view::share::ViewRequest;
 pub trait Program: Extras {
     /// Returns the modes, in the order in which they are asked to open.
     fn modes(&self) -> &'static [Opener];
+
+    /// Creates the tools.
+    fn tools(&self) -> Vec<Box<dyn Tool>> {
+        Vec::new()
+    }
 
     /// Executes a command that neither a mode nor every program executes.
     fn execute(&self, command: Command, common: &mut Common);
@@ -69,9 +75,6 @@ pub trait Program: Extras {
 
     /// Lists the user's unsaved changes under the saved runs, because the run is being replaced.
     fn set_work_aside(&self, _: &mut Common) {}
-
-    /// Runs the lanes of a race again, because the run has a new scenario or a new input.
-    fn follow_with_race(&self, _is_new_scenario: bool, _: &mut Common) {}
 
     /// Acts once the page has been rendered for the first time.
     fn on_shown(&self, _: &mut Common) {}

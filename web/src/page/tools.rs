@@ -1,4 +1,4 @@
-//! The commands and answers of the playground's tools: scenarios and files, time travel, races,
+//! The commands and answers of the playground's tools: scenarios and files, time travel,
 //! panels and saved runs.
 
 use super::Common;
@@ -50,20 +50,6 @@ impl Common {
             Command::Saved(request) => self.on_save_command(request),
             Command::Database(request) => self.on_database_request(request),
 
-            Command::Present(request) => self.on_presentation_request(request),
-            Command::Record(request) => self.on_recorder_request(request),
-            // A race compares sets of policies, called lanes, side by side.
-            Command::Race(open) => self.set_race_open(open),
-            Command::RaceExactPredictor => self.race_exact_predictor(),
-            Command::ShowRaceTab(tab) => {
-                if let Some(race) = &mut self.ui_mut().race {
-                    race.tab = tab;
-                }
-            }
-            Command::Lanes(request) => self.on_lane_request(request),
-            // A sweep repeats the run over a range of parameter values.
-            Command::Sweep(request) => self.on_sweep_request(request),
-
             Command::ShowPicture(shown) => self.ui_mut().prefers_picture = Some(shown),
             Command::SetKnob(index) => self.select_knob_value(index),
             Command::ShowPanel(tab) => self.ui_mut().show_panel(tab),
@@ -87,6 +73,10 @@ impl Common {
             | Command::Cluster(_)
             | Command::Mode(_)
             | Command::CloseMode
+            // Each `Tool` takes its own.
+            | Command::Race(_)
+            | Command::Present(_)
+            | Command::Record(_)
             // Every program executes these; see `commands.rs`.
             | Command::Draft(..)
             | Command::Play(_)
@@ -128,9 +118,6 @@ impl Common {
                 self.run_autosave();
                 return self.ui.has_unsaved_run != had_unsaved_run;
             }
-            Answer::Worker(worker, message) if self.sweep_worker == Some(worker) => {
-                self.on_sweep_message(message)
-            }
             Answer::Worker(worker, message) => return self.on_experiments_message(worker, message),
             Answer::Parsed(name, opened, mapping) => self.on_file_opened(&name, *opened, mapping),
             Answer::Downloaded(name, result) => self.on_downloaded(&name, result),
@@ -156,7 +143,6 @@ impl Common {
         }
         self.sync_experiments_with_run();
         self.grade_exercise();
-        self.follow_recorder_draft();
     }
 
     /// Starts the default scenario, resized to this number of workers.

@@ -6,6 +6,7 @@
 mod histogram;
 
 use crate::boards::{batch, elastic};
+use crate::state::race::RaceRequest;
 use crate::state::{Command, Scene};
 use crate::widgets::glossary::glossary_term;
 use crate::widgets::plot::plot;
@@ -110,7 +111,7 @@ fn metrics(scene: &Scene, series: &Series, until: Time) -> Html {
             if metrics.prediction_error > 0.0 {
                 <p class="soft">
                     { scene.translate(Text::ExactLengthsNote) }{ " " }
-                    <button class="link" data-testid="metrics-race-truth" onclick={scene.command_callback(Command::RaceExactPredictor)}>{ scene.translate(Text::RaceAgainstExactLengths) }</button>
+                    <button class="link" data-testid="metrics-race-truth" onclick={scene.command_callback(Command::Race(RaceRequest::OpenAgainstExactLengths))}>{ scene.translate(Text::RaceAgainstExactLengths) }</button>
                 </p>
             }
             <div class="charts">

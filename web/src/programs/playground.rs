@@ -8,7 +8,10 @@ use crate::app::jobs::Jobs;
 use crate::app::{App, Frontend, Msg, Props};
 use crate::modes::{beat, brief, builder, cluster, game, jobs, own_raft, script, story};
 use crate::page::hand_over::State;
-use crate::page::{Answer, Common, Effect, Job, Opener, Page, Program};
+use crate::page::{
+    Answer, Common, Effect, Job, Opener, Page, PresentationTool, Program, RaceTool, RecorderTool,
+    Tool,
+};
 use crate::state::exercise::ActiveExercise;
 use crate::state::{Command, Scene, Ui, share};
 use crate::{browser, page_url};
@@ -75,6 +78,10 @@ impl Program for Playground {
         MODES
     }
 
+    fn tools(&self) -> Vec<Box<dyn Tool>> {
+        vec![Box::<RaceTool>::default(), Box::<PresentationTool>::default(), Box::new(RecorderTool)]
+    }
+
     fn execute(&self, command: Command, common: &mut Common) {
         common.execute_tool_command(command);
     }
@@ -109,10 +116,6 @@ impl Program for Playground {
 
     fn set_work_aside(&self, common: &mut Common) {
         common.move_work_to_unsaved_runs();
-    }
-
-    fn follow_with_race(&self, is_new_scenario: bool, common: &mut Common) {
-        common.follow_with_race(is_new_scenario);
     }
 
     fn on_shown(&self, common: &mut Common) {

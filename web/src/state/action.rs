@@ -17,6 +17,7 @@ use super::command::Command;
 use super::direction::Direction;
 use super::offer::SaveCommand;
 use super::present::PresentRequest;
+use super::race::RaceRequest;
 use super::recorder::RecorderRequest;
 use super::selection::SelectedItem;
 use super::ui::{Dialog, Ui};
@@ -399,13 +400,13 @@ fn race(context: &ActionContext) -> Result<Command, String> {
     let is_racing = context.frame.race_lanes.is_some();
     let task_classes = &context.frame.view.classes;
     if is_racing {
-        Ok(Command::Race(false))
+        Ok(Command::Race(RaceRequest::Close))
     } else if context.frame.view.metrics.resilience.is_some() {
-        Ok(Command::Race(true))
+        Ok(Command::Race(RaceRequest::Open))
     } else if task_classes.is_empty() || context.frame.view.workers.is_empty() {
         unavailable(context, Text::RaceNothing)
     } else {
-        Ok(Command::Race(true))
+        Ok(Command::Race(RaceRequest::Open))
     }
 }
 
@@ -413,10 +414,10 @@ fn race(context: &ActionContext) -> Result<Command, String> {
 /// already exact. If a race is already open, closes it instead.
 fn race_exact_predictor(context: &ActionContext) -> Result<Command, String> {
     match race(context)? {
-        Command::Race(true) if context.frame.view.predict_policy.key == "exact" => {
+        Command::Race(RaceRequest::Open) if context.frame.view.predict_policy.key == "exact" => {
             unavailable(context, Text::NothingPredicted)
         }
-        Command::Race(true) => Ok(Command::RaceExactPredictor),
+        Command::Race(RaceRequest::Open) => Ok(Command::Race(RaceRequest::OpenAgainstExactLengths)),
         other => Ok(other),
     }
 }

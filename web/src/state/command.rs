@@ -10,7 +10,7 @@ use super::mode::ModeRequest;
 use super::offer::SaveCommand;
 use super::picture::PictureRequest;
 use super::present::PresentRequest;
-use super::race::{LaneRequest, RaceTab, SweepRequest};
+use super::race::RaceRequest;
 use super::recorder::RecorderRequest;
 use super::selection::SelectedItem;
 use super::ui::{Dialog, Pane};
@@ -151,16 +151,8 @@ pub enum Command {
     FocusFilter,
     /// Closes the topmost overlay or, if none is open, selects the whole system.
     CloseTopmost,
-    /// Opens (`true`) or closes the race, a side-by-side comparison of policies.
-    Race(bool),
-    /// Opens a race between the current predictor of task lengths and one that knows them exactly.
-    RaceExactPredictor,
-    /// Switches to a tab of the race.
-    ShowRaceTab(RaceTab),
-    /// Changes the lanes (competing configurations) of the race.
-    Lanes(LaneRequest),
-    /// Changes, starts or ends the sweep, which repeats the race at several loads.
-    Sweep(SweepRequest),
+    /// Opens, changes or closes the race, a side-by-side comparison of policies.
+    Race(RaceRequest),
     /// Presents the run to a classroom.
     Present(PresentRequest),
     /// Opens the recorder of stories, or changes its story.
@@ -256,7 +248,6 @@ impl Command {
                 | Self::ShowPanel(_)
                 | Self::FocusFilter
                 | Self::Race(_)
-                | Self::RaceExactPredictor
                 | Self::OpenScript(_)
                 | Self::OpenSampleScript(_)
                 | Self::Present(_)

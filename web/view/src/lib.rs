@@ -15,7 +15,7 @@
 //! | [`numbers`], [`text`], [`ticks`] | number formats; strings in both languages; the ticks of axes |
 //! | [`theme`], [`actions`], [`library`], [`policy_table`], [`caret`] | colour themes; user commands and their shortcuts; loading scenarios; the policies of a family; the YAML field at the caret |
 //! | [`effective`] | the policies that are in effect, and the overrides that change them |
-//! | [`quorum`], [`speed`], [`term_history`], [`timeline`], [`cue`], [`violation_causes`], [`race`] | quorum checks; playback speed; roles, event density and cues (the points at which a presentation stops), read incrementally from the trace; the causes of a violation; the policies of side-by-side runs |
+//! | [`quorum`], [`speed`], [`term_history`], [`timeline`], [`cue`], [`violation_causes`], [`race`] | quorum checks; playback speed; roles, event density and cues (the points at which a presentation stops), read incrementally from the trace; the causes of a violation; the policies of side-by-side runs, and their table as a file |
 //! | [`frame`], [`scan`], [`shown_marks`], [`follow`], `periodic`, [`player`] | an immutable snapshot of a run; searches in its trace; the marks on its timeline; the task that is followed; routine messages; playback of the session, which produces frames |
 //! | [`protocol_choice`], [`balance_controls`] | the scenario under the consensus protocols that the user has chosen; the inputs of the controls for load balancing |
 //! | [`game`] | a level that is played in turns, and its ending |

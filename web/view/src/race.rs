@@ -1,6 +1,10 @@
 //! Policy races: the choices that make copies of the current run ("lanes") differ. The player runs
 //! the lanes.
 
+mod table;
+
+pub use table::TableRequest;
+
 use crate::effective;
 use switchyard_api::race::{self, Setting};
 use switchyard_api::scenario::model::Model;

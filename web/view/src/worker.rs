@@ -10,6 +10,7 @@ pub mod file;
 pub mod raft;
 
 use crate::frame::Confirmation;
+use crate::race::TableRequest;
 use crate::still::ExportRequest;
 use serde::{Deserialize, Serialize};
 use switchyard_api::import::table::ColumnMap;
@@ -46,6 +47,8 @@ pub enum WorkerJob {
     Confirm(Box<Scenario>),
     /// An export of a figure or of a run's data, returned as a [`WorkerMessage::Written`].
     Write(ExportRequest),
+    /// The table of a race or of its sweep, returned as a [`WorkerMessage::Written`].
+    Table(TableRequest),
     /// The frames of a video clip, each returned as a [`WorkerMessage::Written`].
     Frames {
         /// The figure to render in each frame.

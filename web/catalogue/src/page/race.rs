@@ -84,6 +84,13 @@ texts! {
     SweepWorkUnfinished: "{0} leaves up to {1} % of its work undone, first at ρ = {2}. It cannot win at those loads.", "{0} 最多有 {1}% 的工作未完成（最早出现在 ρ = {2}），在这些负载下不参与评比。";
     SweepStarves: "{0} starves a class or a tenant, first at ρ = {1}. It cannot win at those loads.", "{0} 有任务类别或租户陷入饥饿（最早出现在 ρ = {1}），在这些负载下不参与评比。";
     SweepViolates: "{0} violates safety or liveness, first at ρ = {1}. It cannot win at those loads.", "{0} 违反了安全性或活性（最早出现在 ρ = {1}），在这些负载下不参与评比。";
+    SweepGoals: "Goals", "目标";
+    SweepGoalsAlways: "{0} meets all goals at every load.", "{0} 在各个负载下都达到了全部目标。";
+    SweepGoalsNever: "{0} misses a goal at every load.", "{0} 在各个负载下都有目标未达到。";
+    SweepGoalsUpTo: "{0} meets all goals up to ρ = {1}, but not from {2} on.", "{0} 在 ρ ≤ {1} 时达到了全部目标，从 {2} 起则未达到。";
+    SweepGoalsOnly: "{0} meets all goals only at ρ = {1}.", "{0} 只在 ρ = {1} 时达到了全部目标。";
+    SweepGoalsEverySeed: "A lane must meet them with every seed.", "赛道须在每个种子下都达到目标。";
+    SweepPassingSeeds: "Seeds that meet all goals", "达到全部目标的种子数";
     SweepMeanLatency: "Mean latency of requests", "请求的平均延迟";
     SweepLatencyP99: "Latency of requests, p99", "请求延迟 p99";
     SweepNumbers: "As a table", "数值";

@@ -33,6 +33,8 @@ pub struct Props {
     pub scene: Scene,
     /// The export request for the figure that the dialog shows.
     pub request: ExportRequest,
+    /// The beginning of the file's name.
+    pub file_prefix: String,
 }
 
 pub enum Msg {
@@ -169,7 +171,8 @@ impl ClipExport {
         // A link cannot be followed in a video.
         let request = ExportRequest { width: self.width, link: None, ..cx.props().request.clone() };
         let name = format!(
-            "switchyard-{}-{}.{extension}",
+            "{}-{}-{}.{extension}",
+            cx.props().file_prefix,
             request.format,
             format_time(self.from).replace(':', "-")
         );

@@ -6,7 +6,7 @@ use super::lane::letter_class;
 use crate::state::Scene;
 use crate::widgets::drawing::drawing;
 use switchyard_api::race::{
-    Crossing, Curves, LoadPoint, TURNAROUND_STATISTICS, TurnaroundStatistic,
+    Crossing, Curves, LaneAtLoad, LoadPoint, TURNAROUND_STATISTICS, TurnaroundStatistic,
 };
 use switchyard_diagram::svg::{Colour, Style, SvgBuilder, TextStyle};
 use switchyard_view::chart::Scale;
@@ -218,18 +218,25 @@ fn table(scene: &Scene, curves: &Curves) -> Html {
                 if is_disqualified { <span class="unseen">{ scene.translate(Text::Disqualified) }</span> }</td>
         }
     };
+    let has_goals = curves.passing_loads(0).is_some();
+    let goals_cell = |lane: &LaneAtLoad| {
+        Some(html! { <td>{ format!("{}/{}", lane.passing_seed_count()?, curves.seeds) }</td> })
+    };
+    let group_count = TURNAROUND_STATISTICS.len() + usize::from(has_goals);
 
     html! {
         <div class="wide"><table>
             <thead>
                 <tr><th scope="col" rowspan="2">{ "ρ" }</th>
-                    { for TURNAROUND_STATISTICS.map(|statistic| html! { <th scope="colgroup" colspan={curves.lanes.len().to_string()}>{ scene.translate(title(curves, statistic)) }</th> }) }</tr>
-                <tr>{ for TURNAROUND_STATISTICS.iter().flat_map(|_| 0..curves.lanes.len()).map(|lane| html! { <th scope="col"><span class={letter_class(lane)}>{ lane_letter(lane) }</span></th> }) }</tr>
+                    { for TURNAROUND_STATISTICS.map(|statistic| html! { <th scope="colgroup" colspan={curves.lanes.len().to_string()}>{ scene.translate(title(curves, statistic)) }</th> }) }
+                    if has_goals { <th scope="colgroup" colspan={curves.lanes.len().to_string()}>{ scene.translate(Text::SweepPassingSeeds) }</th> }</tr>
+                <tr>{ for (0..group_count).flat_map(|_| 0..curves.lanes.len()).map(|lane| html! { <th scope="col"><span class={letter_class(lane)}>{ lane_letter(lane) }</span></th> }) }</tr>
             </thead>
             <tbody>
                 { for curves.points.iter().enumerate().map(|(point_index, point)| html! {
                     <tr><th scope="row">{ format_trimmed(point.rho, 4) }</th>
-                        { for TURNAROUND_STATISTICS.iter().flat_map(|statistic| (0..curves.lanes.len()).map(|lane| cell(point_index, point, lane, *statistic))) }</tr>
+                        { for TURNAROUND_STATISTICS.iter().flat_map(|statistic| (0..curves.lanes.len()).map(|lane| cell(point_index, point, lane, *statistic))) }
+                        { for point.lanes.iter().filter_map(goals_cell) }</tr>
                 }) }
             </tbody>
         </table></div>

@@ -1,16 +1,15 @@
 //! The goals of a race: a sentence that names the lanes which meet them all, and a table with a
-//! row for each goal.
+//! row for each goal. A load sweep says up to which load each lane meets them.
 
 use super::lane::letter_class;
 use crate::state::Scene;
 use switchyard_api::diagnosis::Goal;
 use switchyard_api::expect::ExpectationResult;
-use switchyard_api::race::{ComparedMetric, WorkCounts};
-use switchyard_api::scenario::Bounds;
+use switchyard_api::race::{ComparedMetric, Curves, PassingLoads, WorkCounts};
 use switchyard_view::frame::LaneSnapshot;
-use switchyard_view::numbers::NO_VALUE;
+use switchyard_view::numbers::{NO_VALUE, format_trimmed};
 use switchyard_view::race::lane_letter;
-use switchyard_view::text::Text;
+use switchyard_view::text::{Text, expectation_label};
 use switchyard_view::wording::metrics::format_value;
 use yew::{Html, html};
 
@@ -46,23 +45,56 @@ pub(super) fn goals(
     }
 }
 
+/// Renders the goals with the loads at which each lane meets them, or nothing if there are none.
+pub(super) fn sweep_goals(scene: &Scene, curves: &Curves) -> Html {
+    let first_lane = scene.frame.race_lanes.as_ref().and_then(|lanes| lanes.first());
+    let (Some(lane), Some(_)) = (first_lane, curves.passing_loads(0)) else {
+        return Html::default();
+    };
+    let sentence = |index: usize| {
+        let sentence = describe_passing_loads(scene, index, &curves.passing_loads(index)?);
+        Some(html! { <li>{ sentence }</li> })
+    };
+    html! {
+        <div class="race-goals sweep-goals" data-testid="sweep-goals">
+            <div>
+                <small>{ scene.translate(Text::SweepGoals) }</small>
+                <ul>{ for lane.goals.iter().map(|goal| html! { <li>{ label(scene, goal) }</li> }) }</ul>
+            </div>
+            <div>
+                if curves.seeds > 1 { <small>{ scene.translate(Text::SweepGoalsEverySeed) }</small> }
+                <ul class="passing">{ for (0..curves.lanes.len()).filter_map(sentence) }</ul>
+            </div>
+        </div>
+    }
+}
+
+fn describe_passing_loads(scene: &Scene, lane: usize, loads: &PassingLoads) -> String {
+    let name = lane_letter(lane).to_string();
+    let load_text = |load: &f64| format_trimmed(*load, 4);
+    match loads {
+        PassingLoads::All => scene.translate_with(Text::SweepGoalsAlways, &[&name]),
+        PassingLoads::None => scene.translate_with(Text::SweepGoalsNever, &[&name]),
+        PassingLoads::UpTo { last, next } => {
+            scene.translate_with(Text::SweepGoalsUpTo, &[&name, &load_text(last), &load_text(next)])
+        }
+        PassingLoads::Only(loads) => {
+            let loads: Vec<_> = loads.iter().map(load_text).collect();
+            let loads = scene.ui.lang.join_with_and(&loads);
+            scene.translate_with(Text::SweepGoalsOnly, &[&name, &loads])
+        }
+    }
+}
+
 fn badge(index: usize) -> Html {
     html! { <span class={letter_class(index)}>{ lane_letter(index) }</span> }
 }
 
-/// Returns a goal in words, or as the scenario writes it if there are no words for its metric.
+/// Returns a goal in the words of the system builder, or else in those of the command line.
 fn label(scene: &Scene, goal: &ExpectationResult) -> String {
-    if let Some(goal) = Goal::new(&goal.name, goal.bounds) {
-        return goal.label().get(scene.ui.lang).to_owned();
-    }
-    let name = &goal.name;
-    let Bounds { min, max } = goal.bounds;
-    match [min, max].map(|bound| bound.map(|bound| value_text(goal, bound))) {
-        [Some(value), _] if min == max => format!("{name} = {value}"),
-        [Some(min), Some(max)] => format!("{min} ≤ {name} ≤ {max}"),
-        [Some(min), None] => format!("{name} ≥ {min}"),
-        [None, Some(max)] => format!("{name} ≤ {max}"),
-        [None, None] => name.clone(),
+    match Goal::new(&goal.name, goal.bounds) {
+        Some(goal) => goal.label().get(scene.ui.lang).to_owned(),
+        None => expectation_label(scene.ui.lang, goal),
     }
 }
 

@@ -4,7 +4,7 @@
 use crate::browser;
 use crate::inspector::policies::PolicyChooser;
 use crate::inspector::resilience::ResilienceForm;
-use crate::state::race::LaneRequest;
+use crate::state::race::{LaneRequest, RaceRequest, differing_policies};
 use crate::state::{Command, Scene, filter_callback};
 use crate::widgets::icons::icon;
 use switchyard_api::race::{TaskTransition, WorkCounts, WorkerAction};
@@ -17,7 +17,6 @@ use switchyard_view::numbers::{format_decimal, format_time};
 use switchyard_view::race::{LaneChoice, lane_letter};
 use switchyard_view::script::{describe_script_halt, scripted_role};
 use switchyard_view::text::Text;
-use switchyard_view::wording::policy::policy_name_of_input;
 use yew::{Callback, Event, Html, html};
 
 /// Renders the lane's letter and its policy selectors.
@@ -28,16 +27,17 @@ pub(super) fn header(
     is_removable: bool,
 ) -> Html {
     let lang = scene.ui.lang;
-    let emit: Callback<Input> =
-        scene.emit.reform(move |input| Command::Lanes(LaneRequest::Set(index, Box::new(input))));
+    let emit: Callback<Input> = scene.emit.reform(move |input| {
+        Command::Race(RaceRequest::Lanes(LaneRequest::Set(index, Box::new(input))))
+    });
     let prefix = format!("lane-{index}-");
     // Early binding assigns a task to a worker on arrival; late binding waits until one has room.
     let on_binding_change = filter_callback(&scene.emit, move |event: Event| {
         let late = browser::selected_value(&event)? == "late";
-        Some(Command::Lanes(LaneRequest::SetBinding(
+        Some(Command::Race(RaceRequest::Lanes(LaneRequest::SetBinding(
             index,
             if late { Binding::Late } else { Binding::Early },
-        )))
+        ))))
     });
 
     let policies = &choices[index].policies;
@@ -80,7 +80,7 @@ pub(super) fn header(
         <div class="racer-head" role="group" aria-label={name}>
             <span class={letter_class(index)} aria-hidden="true">{ lane_letter(index) }</span>
             if browser::is_narrow() || resilience.is_some() || scripted_policy_role == Some(Role::Autoscaler) || choices.iter().any(|choice| !choice.overrides.is_empty()) {
-                <strong class="racer-name" data-testid={format!("{prefix}name")}>{ differing_policies(scene, index, choices) }</strong>
+                <strong class="racer-name" data-testid={format!("{prefix}name")}>{ differing_policies(lang, index, choices) }</strong>
                 <details class="params"><summary>{ scene.translate(Text::ChangePolicies) }</summary><div>
                     { resilience.map(|view| ResilienceForm { lang, prefix: &prefix, emit: emit.clone() }.render_controls(policies, view.availability.is_some())) }
                     { scheduling }
@@ -89,11 +89,11 @@ pub(super) fn header(
                 { scheduling }
             }
             if lacks_script {
-                <button class="link" data-testid={format!("{prefix}script")} onclick={scene.command_callback(Command::Lanes(LaneRequest::UseMainPolicies(index)))}>{ scene.translate(Text::ScriptUse) }</button>
+                <button class="link" data-testid={format!("{prefix}script")} onclick={scene.command_callback(Command::Race(RaceRequest::Lanes(LaneRequest::UseMainPolicies(index))))}>{ scene.translate(Text::ScriptUse) }</button>
             }
             if is_removable {
                 <button class="plain square racer-go" data-testid={format!("lane-{index}-remove")} title={remove.clone()} aria-label={remove}
-                    onclick={scene.command_callback(Command::Lanes(LaneRequest::Remove(index)))}>{ icon("close") }</button>
+                    onclick={scene.command_callback(Command::Race(RaceRequest::Lanes(LaneRequest::Remove(index))))}>{ icon("close") }</button>
             }
         </div>
     }
@@ -176,31 +176,5 @@ pub(super) fn divergence(scene: &Scene, index: usize, lanes: &[LaneSnapshot]) ->
                 { scene.translate_with(Text::DivergedAt, &[&format_time(difference.at)]) }</button>
             <span>{ message }</span>
         </p>
-    }
-}
-
-/// Returns a label that lists the lane's overrides and the policies in which it differs from the
-/// first lane. For the first lane, lists the policies in which all other lanes differ from it.
-pub(super) fn differing_policies(scene: &Scene, index: usize, choices: &[LaneChoice]) -> String {
-    let others = if index == 0 { &choices[1..] } else { &choices[..1] };
-    let differing = choices[index]
-        .policies
-        .inputs()
-        .filter(|input| others.iter().all(|other| other.policies.is_changed_by(input)));
-    let format_override = |(path, value): &(String, String)| {
-        format!("{}: {value}", path.rsplit('.').next().unwrap_or(path))
-    };
-    let mut names: Vec<_> = differing
-        .map(|input| policy_name_of_input(scene.ui.lang, &input))
-        .chain(choices[index].overrides.iter().map(format_override))
-        .collect();
-    let has_autoscaler_script = choices[index].policies.script(Role::Autoscaler).is_some();
-    if has_autoscaler_script {
-        names.push(scene.translate(Text::ScriptYours).to_owned());
-    }
-    if names.is_empty() {
-        scene.translate(Text::Unchanged).to_owned()
-    } else {
-        scene.ui.lang.join_with_and(&names)
     }
 }

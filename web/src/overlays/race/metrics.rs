@@ -1,8 +1,9 @@
 //! The metrics of a race, which runs one scenario under several configurations (lanes): a table
 //! with a row for each lane, with the best values marked and each compared with the first lane.
 
-use super::lane::{differing_policies, letter_class};
+use super::lane::letter_class;
 use crate::state::Scene;
+use crate::state::race::differing_policies;
 use crate::widgets::glossary::glossary_term;
 use switchyard_api::race::{self, BetterDirection, Estimate, RACE_METRICS, Unit, WorkCounts};
 use switchyard_view::frame::LaneSnapshot;
@@ -139,7 +140,7 @@ pub(super) fn table(scene: &Scene, choices: &[LaneChoice], metrics: &[MetricRow]
     let row = |index: usize| {
         html! {
             <tr>
-                <th scope="row"><span class={letter_class(index)}>{ lane_letter(index) }</span>{ differing_policies(scene, index, choices) }</th>
+                <th scope="row"><span class={letter_class(index)}>{ lane_letter(index) }</span>{ differing_policies(scene.ui.lang, index, choices) }</th>
                 { for metrics.iter().map(|metric| cell(scene, metric, index)) }
             </tr>
         }

@@ -1,9 +1,8 @@
 //! The load sweep tab of a race (a comparison of policies on one scenario): its settings, its
 //! progress and its charts. The sweep repeats the race at several loads, in the background worker.
 
-use super::curves;
-use crate::background::{SweepPlan, SweepStatus};
-use crate::state::race::{Race, SweepRequest};
+use super::{curves, goals};
+use crate::state::race::{Race, RaceRequest, SweepPlan, SweepRequest, SweepStatus};
 use crate::state::{Command, Scene, filter_callback};
 use crate::widgets::draft_input::DraftInput;
 use switchyard_api::race::offered_load;
@@ -31,27 +30,29 @@ pub(super) fn sweep(scene: &Scene, race: &Race) -> Html {
             if let SweepStatus::Failed(error) = &race.sweep {
                 <p class="bad" role="alert" data-testid="sweep-failed">{ scene.translate_with(Text::SweepFailed, &[error]) }</p>
             }
-            if let Some(results) = race.sweep.curves() { { curves::curves(scene, results, race.sweep_plan.load_max) } }
+            if let Some(results) = race.sweep.curves() {
+                { goals::sweep_goals(scene, results) }
+                { curves::curves(scene, results, race.sweep_plan.load_max) }
+            }
         </div>
     }
 }
 
 /// Renders the sweep's settings and its start or cancel button.
 fn plan_controls(scene: &Scene, race: &Race, is_start_disabled: bool) -> Html {
-    let plan = &race.sweep_plan;
-    let running = matches!(race.sweep, SweepStatus::Running(..));
+    let plan = race.sweep_plan;
+    let running = matches!(race.sweep, SweepStatus::Running { .. });
     let number_input = |id: &'static str,
                         label: Text,
                         value: String,
                         step: &'static str,
                         set: fn(&mut SweepPlan, f64)| {
-        let plan = plan.clone();
         let onchange = filter_callback(&scene.emit, move |event: Event| {
             let number =
                 event.target_dyn_into::<HtmlInputElement>()?.value().trim().parse::<f64>().ok();
-            let mut plan = plan.clone();
+            let mut plan = plan;
             set(&mut plan, number.filter(|number| number.is_finite())?);
-            Some(Command::Sweep(SweepRequest::Plan(plan)))
+            Some(Command::Race(RaceRequest::Sweep(SweepRequest::Plan(plan))))
         });
         html! {
             <label class="field"><span>{ scene.translate(label) }</span>
@@ -66,12 +67,12 @@ fn plan_controls(scene: &Scene, race: &Race, is_start_disabled: bool) -> Html {
             { number_input("sweep-high", Text::SweepHigh, format_trimmed(plan.load_max, 4), "0.05", |plan, value| plan.load_max = value) }
             { number_input("sweep-points", Text::SweepPoints, plan.points.to_string(), "1", |plan, value| plan.points = value as usize) }
             { number_input("sweep-seeds", Text::SweepSeeds, plan.seeds.to_string(), "1", |plan, value| plan.seeds = (value as u32).clamp(1, 1_000)) }
-            if let SweepStatus::Running(progress, _) = &race.sweep {
-                <button class="plain boxed" data-testid="sweep-cancel" onclick={scene.command_callback(Command::Sweep(SweepRequest::Cancel))}>{ scene.translate(Text::Cancel) }</button>
+            if let SweepStatus::Running { progress, .. } = &race.sweep {
+                <button class="plain boxed" data-testid="sweep-cancel" onclick={scene.command_callback(Command::Race(RaceRequest::Sweep(SweepRequest::Cancel)))}>{ scene.translate(Text::Cancel) }</button>
                 <div class="sweep-progress"><progress max="1" value={progress.to_string()} aria-label={scene.translate(Text::SweepProgress)} data-testid="sweep-progress"></progress>
                     <span class="number">{ format_percent(*progress) }{ " %" }</span></div>
             } else {
-                <button class="plain main" data-testid="sweep-start" disabled={is_start_disabled} onclick={scene.command_callback(Command::Sweep(SweepRequest::Start))}>{ scene.translate(Text::SweepStart) }</button>
+                <button class="plain main" data-testid="sweep-start" disabled={is_start_disabled} onclick={scene.command_callback(Command::Race(RaceRequest::Sweep(SweepRequest::Start)))}>{ scene.translate(Text::SweepStart) }</button>
             }
         </div>
     }
