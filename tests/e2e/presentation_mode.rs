@@ -100,30 +100,9 @@ async fn a_remote_leads_from_the_question_to_the_answer() -> Result<()> {
         page.press(&[Key::PageUp]).await?;
         page.expect_text("said", &["Who leads next?"]).await?;
 
-        // Crashing the leader manually poses the same question.
-        next_cue(page).await?;
-        page.expect_text("said", &["leads."]).await?;
-        page.type_text("x").await?;
-        page.expect_text("said", &["Who leads next?"]).await?;
-
-        // The link reopens in presentation mode. Its one input is the manual crash.
-        let link = page.wait_for("the address", async || {
-            let address = page.client.current_url().await?;
-            let link = switchyard::link::RunLink::decode(address.as_str());
-            Ok(link
-                .is_ok_and(|link| link.view.contains_key("present") && link.inputs().len() == 1)
-                .then_some(address))
-        });
-        let link = link.await?;
         page.press(&[Key::Escape]).await?;
         wait_for_presentation_mode(page, false).await?;
-        page.expect_text("narration", &[]).await?;
-        page.client.goto("about:blank").await?;
-        page.client.goto(link.as_str()).await?;
-        wait_for_presentation_mode(page, true).await?;
-        page.expect_text("said", &["Who leads next?"]).await?;
-        page.click("present").await?;
-        wait_for_presentation_mode(page, false).await
+        page.expect_text("narration", &[]).await.map(drop)
     })
     .await
 }

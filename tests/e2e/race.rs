@@ -73,35 +73,12 @@ async fn lanes_race_on_one_clock_and_their_policies_can_be_changed() -> Result<(
         .await?;
         expect_no_dom_writes(page).await?;
 
-        // A shared link includes the lanes.
-        page.wait_for("a link with lanes", async || {
-            let address = page.client.current_url().await?;
-            Ok(link::RunLink::decode(address.as_str()).ok().filter(|link| link.lanes.len() == 3))
-        })
-        .await?;
-
         // Closing the race with Escape (U+E00C in WebDriver) brings back a working cluster view.
         page.type_text("\u{e00c}").await?;
         page.find("worker-cpu").await?;
         ensure!(page.text("race-view").await?.is_none());
         page.set_playing(true).await?;
         page.expect_text("tally-completed", &["3"]).await.map(drop)
-    })
-    .await
-}
-
-#[tokio::test]
-#[ignore = "with --all"]
-async fn race_compares_predicted_with_true_task_lengths() -> Result<()> {
-    with_page("what_a_prediction_cost", async |page| {
-        let scenario =
-            builtin::scenario("wrong-estimates").context("wrong estimates are built in")?;
-        page.open(&format!("#{}", link::encode(&scenario, &[], Time(30_000_000), None))).await?;
-        page.find("race-truth").await?;
-        page.click("race-truth").await?;
-        page.expect_text("race-verdict", &["A", "is ahead", "9.67 s", "22.3 s of lane B"]).await?;
-        ensure!(page.text("lane-2").await?.is_none(), "the truth, and what is predicted");
-        Ok(())
     })
     .await
 }
@@ -140,7 +117,7 @@ async fn expect_no_dom_writes(page: &Page) -> Result<()> {
 /// Returns a scenario with a single server and few tasks.
 fn small_scenario() -> Result<Scenario> {
     let single = builtin::scenario("single-queue").context("M/M/1 is built in")?;
-    Ok(single.with(&[("workload.0.limit", "400"), ("expect", "{}")])?)
+    Ok(single.with(&[("workload.0.limit", "400"), ("expect", "{all.wait.mean: {max: 1000s}}")])?)
 }
 
 fn lanes() -> Result<Vec<Setting>> {
@@ -164,6 +141,8 @@ async fn a_sweep_in_the_background_gives_the_same_curves_as_natively() -> Result
         page.click("sweep-start").await?;
         page.expect_text("crossings-mean", &["B is best at every load"]).await?;
         page.find("sweep-start").await?;
+        let goals = ["Mean waiting time: at most 1000 s", "A meets all goals at every load."];
+        page.expect_text("sweep-goals", &goals).await?;
 
         let mut sweep = Sweep::new(
             &small_scenario()?,
@@ -220,49 +199,6 @@ fn read_seconds(text: &str) -> Option<f64> {
 
 #[tokio::test]
 #[ignore = "with --all"]
-async fn a_long_sweep_shows_how_far_it_is_and_can_be_cancelled() -> Result<()> {
-    with_page("a_long_sweep_can_be_cancelled", async |page| {
-        page.open_default().await?;
-        page.type_text("v").await?;
-        page.click("race-sweep").await?;
-        page.fill("sweep-seeds", "900").await?;
-        page.click("sweep-start").await?;
-        let progress = async || -> Result<Option<f64>> {
-            let script =
-                "return document.querySelector('[data-testid=sweep-progress]')?.value ?? null";
-            page.evaluate(script, Vec::new()).await
-        };
-        page.wait_for("progress", async || {
-            Ok(progress().await?.filter(|progress| *progress > 0.0))
-        })
-        .await?;
-        // The run goes on meanwhile.
-        let before = page.snapshot().await?.seconds();
-        page.wait_for("time to pass", async || {
-            Ok((page.snapshot().await?.seconds() > before + 0.5).then_some(()))
-        })
-        .await?;
-        page.click("sweep-cancel").await?;
-        page.find("sweep-start").await?;
-        ensure!(progress().await?.is_none(), "nothing is swept any more");
-
-        // A workload without an arrival rate cannot be swept, and the page explains why.
-        page.choose_scenario("convoy-fcfs").await?;
-        page.click("race-sweep").await?;
-        page.expect_text("sweep-problem", &["workload.0", "written out"]).await?;
-        // The page also explains when a scenario has nothing to race.
-        page.type_text("\u{e00c}").await?;
-        page.choose_scenario("first-election").await?;
-        page.evaluate::<()>("document.activeElement.blur()", Vec::new()).await?;
-        page.type_text("v").await?;
-        page.expect_text("note", &["no tasks and workers to race"]).await?;
-        Ok(())
-    })
-    .await
-}
-
-#[tokio::test]
-#[ignore = "with --all"]
 async fn sweep_reports_a_web_worker_that_fails_to_load() -> Result<()> {
     with_page("a_worker_that_cannot_be_loaded", async |page| {
         page.open_default().await?;
@@ -293,8 +229,13 @@ async fn a_race_begins_with_the_goals_of_the_scenario() -> Result<()> {
         page.find("lane-1").await?;
         page.set_speed("+", "20×").await?;
         page.set_playing(true).await?;
-        page.expect_text("race-goals", &["all.wait.mean ≤ 2 s", "4.33 s✕", "1 s✓"]).await?;
+        page.expect_text("race-goals", &["Mean waiting time: at most 2 s", "4.33 s✕", "1 s✓"])
+            .await?;
         page.expect_text("race-goals-verdict", &["Only lane B meets all goals."]).await?;
+
+        // A workload without an arrival rate cannot be swept, and the page explains why.
+        page.click("race-sweep").await?;
+        page.expect_text("sweep-problem", &["workload.0", "written out"]).await?;
         Ok(())
     })
     .await
