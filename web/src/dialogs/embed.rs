@@ -23,7 +23,7 @@ use switchyard_view::numbers::format_time;
 use switchyard_view::panel::Tab;
 use switchyard_view::share;
 use switchyard_view::speed::Speed;
-use switchyard_view::still::{self, ColourScheme, ExportRequest};
+use switchyard_view::still::{ColourScheme, ExportRequest};
 use switchyard_view::story::Story;
 use switchyard_view::text::{Lang, Text};
 use switchyard_view::theme::Theme;
@@ -186,9 +186,12 @@ impl Component for EmbedDialog {
         let scene = cx.props();
         let session = scene.frame.session();
         let now = session.now();
-        let hash = session.fingerprint().value();
-        let link_at_now = RunLink::from_branch(&session, now, Some(hash)).encode();
-        let link_at_start = RunLink::from_branch(&session, Time::ZERO, None).encode();
+        // A figure holds one run, which in a race is the current lane.
+        let (mut runs, run_index) = super::export::ShownRun::all(scene);
+        let run = runs.swap_remove(run_index);
+        let link_at_now = run.link.encode();
+        let link_at_start =
+            RunLink { at: Time::ZERO, fingerprint: None, ..run.link.clone() }.encode();
 
         let embedded_story = scene.ui.mode.story.as_ref().and_then(|facts| {
             let link = Story::link_to(&facts.story.as_ref()?.to_yaml());
@@ -196,14 +199,14 @@ impl Component for EmbedDialog {
         });
         let title = match embedded_story {
             Some(_) => scene.ui.title(&scene.frame),
-            None => still::title(&scene.frame, scene.ui.lang),
+            None => run.title,
         };
 
         let mut dialog = Self {
             link_at_now,
             link_at_start,
             builtin_key: if session.inputs().is_empty() && embedded_story.is_none() {
-                builtin::key_of(session.scenario())
+                builtin::key_of(&run.link.scenario)
             } else {
                 None
             },

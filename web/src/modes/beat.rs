@@ -48,7 +48,7 @@ pub fn open(opening: Opening, common: &mut Common) -> Opened {
     state.challenge = challenge.filter(|score| *score >= optimum);
     let moves = address.in_fragment("moves").unwrap_or_default();
 
-    common.end_presentation();
+    common.ui_mut().presentation = None;
     let ui = common.ui_mut();
     ui.banner = None;
     ui.dialog = Dialog::None;

@@ -52,7 +52,7 @@ pub fn open(opening: Opening, common: &mut Common) -> Opened {
     };
     let Some(dump) = dump else { return Opened::No };
 
-    common.end_presentation();
+    common.ui_mut().presentation = None;
     common.end_comparisons();
     let ui = common.ui_mut();
     ui.banner = None;

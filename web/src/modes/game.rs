@@ -223,7 +223,7 @@ impl GameState {
     /// Makes the page's player show the level. A level that has just been opened has the player of
     /// its link, and the page that embeds a level can seek.
     fn restore_player(&mut self, common: &mut Common) {
-        common.end_race();
+        common.end_comparisons();
         common.player.replace(self.game.waiting_player());
         self.run_id = Some(common.player.run_id());
         self.win = None;

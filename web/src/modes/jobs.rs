@@ -236,7 +236,7 @@ impl JobTable {
         if self.periodic.is_none() && !self.job_set().0.jobs.is_empty() {
             show_run(self.scenario(), common);
         }
-        common.end_race();
+        common.end_comparisons();
         let ui = common.ui_mut();
         ui.selected = SelectedItem::System;
         ui.banner = None;

@@ -48,7 +48,7 @@ pub fn open(opening: Opening, common: &mut Common) -> Opened {
     if common.is_shown() && common.ui.embed.is_none() {
         common.next_focus = Some("stage");
     }
-    common.end_presentation();
+    common.ui_mut().presentation = None;
     let ui = common.ui_mut();
     ui.banner = None;
     ui.dialog = Dialog::None;

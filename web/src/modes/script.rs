@@ -92,7 +92,7 @@ fn open_on_scenario(
         return None;
     }
 
-    common.end_race();
+    common.end_comparisons();
     common.player.seek(at);
     common.player.set_playing(false);
     common.ui_mut().exercise = None;

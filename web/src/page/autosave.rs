@@ -6,7 +6,7 @@ use super::effect::{Effect, Job, Timer};
 use super::recording::STORY_FILE;
 use crate::state::offer::{Offer, SaveCommand};
 use crate::state::picture::PictureRequest;
-use crate::state::race::LaneRequest;
+use crate::state::race::{LaneRequest, RaceRequest};
 use crate::state::saved::{
     ClosedTab, Recovery, SavedRun, file, find_closed_tabs, fresh_id, has_user_changes,
 };
@@ -56,7 +56,7 @@ fn is_edit(command: &Command) -> bool {
             | Command::Fork
             | Command::RenameBranch(..)
             | Command::DeleteBranch(_)
-            | Command::Lanes(LaneRequest::Set(..) | LaneRequest::SetBinding(..))
+            | Command::Race(RaceRequest::Lanes(LaneRequest::Set(..) | LaneRequest::SetBinding(..)))
     )
 }
 

@@ -203,7 +203,7 @@ impl Common {
         self.flush_address();
         self.set_work_aside();
         self.begin_history_entry();
-        self.end_race();
+        self.end_comparisons();
         // A player cannot be refused.
         let _ = self.replace_run(loaded.player.into());
         self.adopt_view(Ui { banner, embed: self.ui.embed, ..loaded.ui }, loaded.params);
@@ -218,7 +218,7 @@ impl Common {
         {
             self.begin_scenario(Ok(scenario), "");
         }
-        self.end_race();
+        self.end_comparisons();
         self.player.set_playing(!self.device.prefers_reduced_motion);
     }
 
@@ -228,7 +228,7 @@ impl Common {
             self.show_link_error(detail);
             return false;
         }
-        self.end_race();
+        self.end_comparisons();
         true
     }
 

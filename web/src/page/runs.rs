@@ -191,7 +191,6 @@ impl Common {
         ui.prefers_picture = None;
         ui.banner = None;
 
-        self.program.follow_with_race(true, self);
         self.run_change = Some(RunChange::Reloaded);
     }
 }

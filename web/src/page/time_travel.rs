@@ -15,17 +15,13 @@ use switchyard_view::{timeline, wording};
 const JUMP_SEARCH_LIMIT_MS: f64 = 2_500.0;
 
 impl Common {
-    /// Switches to `branch`, and restarts the race (the side-by-side comparison of policies) if one
-    /// is open.
     pub(super) fn switch_branch(&mut self, branch: BranchId) {
         self.player.switch_branch(branch);
         self.note_stale_address();
-        self.program.follow_with_race(false, self);
     }
 
     pub(super) fn fork(&mut self) {
         self.player.fork();
-        self.restart_race();
     }
 
     pub(super) fn rename_branch(&mut self, branch: BranchId, name: &str) {
@@ -36,11 +32,10 @@ impl Common {
     pub(super) fn delete_branch(&mut self, branch: BranchId) {
         let deleted = self.player.delete_branch(branch);
         self.report_rejection(deleted);
-        self.restart_race();
     }
 
     pub(super) fn compare_branch(&mut self, branch: Option<BranchId>) {
-        self.end_race();
+        self.end_comparisons();
         self.player.compare_branch(branch);
         self.ui_mut().dialog = Dialog::None;
     }
@@ -86,7 +81,6 @@ impl Common {
             self.note_reload();
         }
         self.mark_dirty();
-        self.program.follow_with_race(false, self);
         let label = action_label(self.ui.lang, &action);
         self.show_toast(
             self.ui

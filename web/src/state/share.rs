@@ -112,6 +112,9 @@ fn add_variants(link: &mut RunLink, session: &Session, ui: &Ui) {
     if link.lane_sets.iter().all(Vec::is_empty) {
         link.lane_sets.clear();
     }
+    if let Some(race) = &ui.race {
+        race.add_link_params(&mut link.view);
+    }
     if let Some(token) = ui.knob.as_ref().and_then(KnobState::link_token) {
         link.view.insert("knob".to_owned(), token);
     }
@@ -182,7 +185,7 @@ pub fn ui_for(request: &ViewRequest, player: &Player) -> Ui {
             .map(|value| Presentation { dark: value == "dark", blank: false }),
         knob: param("knob").and_then(|value| KnobState::from_link_token(value, session.scenario())),
         table_settings: param(TABLE_PARAM).map(str::to_owned),
-        race: request.lanes.clone().map(Race::new),
+        race: request.lanes.clone().map(|lanes| Race::from_link(lanes, &request.params)),
         ..Ui::default()
     };
 

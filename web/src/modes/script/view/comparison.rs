@@ -2,6 +2,7 @@
 //! are computed in slices of a few milliseconds, so that the page stays responsive.
 
 use crate::browser;
+use crate::state::race::RaceRequest;
 use crate::state::{Command, Scene};
 use crate::widgets::icons::icon;
 use gloo_timers::callback::Timeout;
@@ -68,7 +69,7 @@ impl Component for Comparison {
                 <header>
                     <p role="status" data-testid="rivals-verdict">{ verdict.as_deref().unwrap_or(scene.translate(Text::BenchmarkWorking)) }</p>
                     // A race plays the policies side by side.
-                    <button class="plain boxed" data-testid="rivals-race" onclick={scene.command_callback(Command::Race(true))}>{ icon("race") }{ scene.translate(Text::BenchmarkRace) }</button>
+                    <button class="plain boxed" data-testid="rivals-race" onclick={scene.command_callback(Command::Race(RaceRequest::Open))}>{ icon("race") }{ scene.translate(Text::BenchmarkRace) }</button>
                 </header>
                 { self.rivals.as_ref().map(|rivals| table(scene, rivals)) }
             </section>
