@@ -6,7 +6,7 @@ pub mod save;
 // `read` reads the files that the user opens.
 pub use switchyard_browser::{
     ResizeWatcher, copy_to_clipboard, document, focus_first, load_all_stored, prefers_dark,
-    prefers_reduced_motion, query_element, read, remove_stored, root_element, try_store, window,
+    prefers_reduced_motion, query_element, read, root_element, store_entries, window,
 };
 
 use gloo_timers::callback::Timeout;

@@ -3,8 +3,6 @@
 
 mod direction;
 mod selection;
-pub mod storage;
-pub mod draft;
 pub mod progress;
 mod layout;
 // One workload under several sets of policies.
@@ -37,4 +35,5 @@ pub use scene::{Extras, Scene, filter_callback};
 pub use selection::{
     SelectedItem, Selection, data_about_for_event, data_about_token, parse_data_about_token,
 };
+pub use switchyard_drafts::{draft, storage};
 pub use ui::{Banner, Dialog, Overlay, Pane, Ui};

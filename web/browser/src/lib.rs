@@ -23,6 +23,6 @@ pub use document::{
 pub use header::header_html;
 pub use save::{copy_to_clipboard, download};
 pub use site::{encode_clip, open_files_in_app, open_periodic_tasks, search_site};
-pub use storage::{load_all_stored, load_stored, remove_stored, store, try_store};
+pub use storage::{load_all_stored, load_stored, store, store_entries};
 pub use theme::{matches_media, prefers_dark, prefers_reduced_motion};
 pub use worker::{Worker, core_count};

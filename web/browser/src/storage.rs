@@ -2,6 +2,7 @@
 
 use crate::window;
 use std::rc::Rc;
+use switchyard_drafts::storage::Write;
 use web_sys::Storage;
 
 /// Returns the value stored under `key`.
@@ -29,13 +30,25 @@ pub fn store(key: &str, value: &str) {
     try_store(key, value);
 }
 
+/// Writes the entries of `write` until the browser refuses one, and returns the rest.
+pub fn store_entries(mut write: Write) -> Option<Write> {
+    while let Some((key, value)) = write.entries.first() {
+        match value {
+            Some(value) if !try_store(key, value) => return Some(write),
+            Some(_) => {}
+            None => remove_stored(key),
+        }
+        write.entries.remove(0);
+    }
+    None
+}
+
 /// Stores `value` under `key`, and returns whether that succeeded.
-pub fn try_store(key: &str, value: &str) -> bool {
+fn try_store(key: &str, value: &str) -> bool {
     storage().is_some_and(|storage| storage.set_item(&format!("switchyard.{key}"), value).is_ok())
 }
 
-/// Removes the value stored under `key`.
-pub fn remove_stored(key: &str) {
+fn remove_stored(key: &str) {
     if let Some(storage) = storage() {
         let _ = storage.remove_item(&format!("switchyard.{key}"));
     }

@@ -14,8 +14,6 @@
 
 use super::storage::{Entry, Storage, Write};
 use std::rc::Rc;
-use switchyard_api::hint::truncate_for_message;
-use switchyard_api::scenario::Scenario;
 
 /// The maximum number of earlier versions. The oldest is dropped first.
 const EARLIER_MAX: usize = 8;
@@ -52,12 +50,6 @@ impl DraftId {
     /// Names the edit of the text `base`.
     pub fn edit_of(name: &str, student: &str, base: &str) -> Self {
         Self { base: Some(base.into()), ..Self::new(&format!("typed.{name}"), student) }
-    }
-
-    /// Names the edit of `scenario`.
-    pub fn scenario(scenario: &Scenario, student: &str) -> Self {
-        let name = format!("scenario.{}", truncate_for_message(&scenario.title));
-        Self::edit_of(&name, student, &scenario.to_yaml())
     }
 
     /// Returns the name of a draft that has always had the student's ID, so that the one without an
@@ -153,6 +145,13 @@ impl Draft {
     /// Returns whether there is a version to restore, other than the text that is `shown`.
     pub fn has_earlier(&self, shown: &str) -> bool {
         self.others.iter().any(|version| *version.text != *shown)
+    }
+
+    /// Returns the text that takes the place of `shown`, which was once this draft's text. That is
+    /// the present text, unless `shown` was displaced rather than typed over.
+    pub fn successor_of(&self, shown: Rc<str>) -> Rc<str> {
+        let was_displaced = self.others.iter().any(|version| version.text == shown);
+        self.text.clone().filter(|_| !was_displaced).unwrap_or(shown)
     }
 
     /// Returns whether the browser has refused the last edit, which then lasts only in this tab.
