@@ -25,6 +25,20 @@ pub fn view_key(view: View) -> &'static str {
     }
 }
 
+/// Returns the parameter `student` of a query string, with or without its `?`.
+pub fn student_parameter(query: &str) -> Option<String> {
+    let mut pairs = form_urlencoded::parse(query.trim_start_matches('?').as_bytes());
+    pairs.find(|(key, _)| key == "student").map(|(_, id)| id.into_owned())
+}
+
+/// Returns `url` with the parameter `student`, which the address bar keeps and shared links lack.
+pub fn with_student(url: &str, student: &str) -> String {
+    let (page, fragment) = url.split_at(url.find('#').unwrap_or(url.len()));
+    let separator = if page.contains('?') { '&' } else { '?' };
+    let id: String = form_urlencoded::byte_serialize(student.as_bytes()).collect();
+    format!("{page}{separator}student={id}{fragment}")
+}
+
 impl Query {
     /// Parses a query string, with or without its `?`. Unknown parameters and views are ignored.
     pub fn parse(query: &str) -> Self {
@@ -102,6 +116,13 @@ mod tests {
         assert_eq!(address, "lab/?view=messages&consistency=causal&key=a%26b+%23#x1.a");
         assert_eq!(Query::parse(&address["lab/".len()..address.len() - "#x1.a".len()]), query);
         assert_eq!(Query::parse("?embed&view=stage&key=").to_url("lab/", ""), "lab/");
+    }
+
+    #[test]
+    fn a_student_joins_the_query() {
+        assert_eq!(with_student("lab/#a?b", ""), "lab/?student=#a?b");
+        assert_eq!(with_student("lab/?key=x", "a b"), "lab/?key=x&student=a+b");
+        assert_eq!(student_parameter("?key=x&student=a+b").as_deref(), Some("a b"));
     }
 
     #[test]

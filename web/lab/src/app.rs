@@ -15,12 +15,15 @@ use crate::address::Query;
 use crate::browser::{self, ResizeWatcher};
 use crate::connection::{Source, WorkerConnection};
 use crate::controls::worker_lost_message;
+use crate::drafts::Drafts;
+use crate::editor::EditorRequest;
 use crate::host;
 use crate::protocol::{Catalogue, DrawOptions, RenderedSource, Reply, Request, SourceInfo};
 use files::{dropped_file, open_file};
 use gloo_events::{EventListener, EventListenerOptions};
-use location::settings_from_address;
+use location::{settings_from_address, student_in_address};
 use std::rc::Rc;
+use switchyard_browser::{load_all_stored, store_entries};
 use switchyard_diagram::{Drawing, Language, Theme};
 use wasm_bindgen::JsCast;
 use web_sys::{Element, Event, File, MessageEvent};
@@ -87,6 +90,9 @@ pub enum Message {
     Resized,
     ToggleLanguage,
     ToggleEditor,
+    Editor(EditorRequest),
+    /// Another tab may have changed the storage.
+    StorageChanged,
     SaveFigure,
     SaveText,
     /// The web worker has replied.
@@ -100,6 +106,7 @@ pub struct Lab {
     language: Language,
     embedded: bool,
     editing: bool,
+    drafts: Drafts,
     /// The built-in examples and consistency models, which the web worker reports when it is ready.
     catalogue: Rc<Catalogue>,
     requested: ViewSettings,
@@ -115,7 +122,7 @@ pub struct Lab {
     /// The selector of the element to focus after the next render.
     focus: Option<&'static str>,
     _resizes: Option<ResizeWatcher>,
-    _listeners: [EventListener; 4],
+    _listeners: [EventListener; 6],
 }
 
 impl Component for Lab {
@@ -135,12 +142,16 @@ impl Component for Lab {
             on("message", |event| Some(Message::FromHost(event.clone().unchecked_into()))),
             on("dragover", |event| dropped_file(event).and(None)),
             on("drop", |event| dropped_file(event).map(Message::OpenFile)),
+            on("storage", |_| Some(Message::StorageChanged)),
+            // A page that the browser has frozen, as for Back, misses the events of the storage.
+            on("pageshow", |_| Some(Message::StorageChanged)),
         ];
 
-        Self {
+        let mut lab = Self {
             language: browser::language(),
             embedded: browser::is_embedded(),
             editing: false,
+            drafts: Drafts::new(load_all_stored(), student_in_address().as_deref(), store_entries),
             catalogue: Rc::default(),
             requested: settings_from_address(),
             pending: None,
@@ -153,7 +164,9 @@ impl Component for Lab {
             focus: None,
             _resizes: None,
             _listeners: listeners,
-        }
+        };
+        lab.open_entry_text();
+        lab
     }
 
     fn update(&mut self, cx: &Context<Self>, message: Message) -> bool {
@@ -175,18 +188,16 @@ impl Component for Lab {
                 cx.link().send_future_batch(open_file(file, self.language, self.embedded))
             }
             Message::Unreadable(error) => self.error = Some((InputOrigin::Chooser, error)),
-            Message::Navigated => self.request_view(cx, settings_from_address()),
+            Message::Navigated => {
+                self.open_entry_text();
+                self.request_view(cx, settings_from_address());
+            }
             Message::SetQuery(query) => self
                 .request_view(cx, ViewSettings { query, window: None, ..self.requested.clone() }),
             Message::SetTimeWindow(window) => {
                 self.request_view(cx, ViewSettings { window, ..self.requested.clone() })
             }
-            Message::SetCondition((condition, typed)) => {
-                if let Some(target) = &mut self.search_target {
-                    target.condition = condition;
-                    target.typed = typed;
-                }
-            }
+            Message::SetCondition((condition, typed)) => self.set_condition(condition, typed),
             Message::Resized => return self.on_resize(cx),
             Message::ToggleLanguage => {
                 self.language = self.language.other();
@@ -197,6 +208,9 @@ impl Component for Lab {
                 self.editing = !self.editing;
                 self.focus = self.editing.then_some("#editor");
             }
+            Message::Editor(request) => self.on_editor_request(cx, request),
+            Message::StorageChanged if self.embedded => return false,
+            Message::StorageChanged => self.drafts.follow(load_all_stored()),
             Message::SaveFigure => self.request_figure(cx),
             Message::SaveText => self.save_text(),
             Message::Replied(reply) => self.on_reply(cx, reply),
@@ -238,6 +252,50 @@ impl Component for Lab {
 }
 
 impl Lab {
+    /// Returns the text of the displayed input, which is empty if it is too long for the editor.
+    fn input_text(&self) -> &str {
+        let text = self.displayed.as_ref().and_then(|it| it.rendered.info.text.as_deref());
+        text.unwrap_or_default()
+    }
+
+    fn on_editor_request(&mut self, cx: &Context<Self>, request: EditorRequest) {
+        let input = self.input_text().to_owned();
+        match request {
+            EditorRequest::Type(text) => {
+                // Browsers limit how often the history may change.
+                if self.drafts.type_text(text.into(), &input) {
+                    return;
+                }
+            }
+            EditorRequest::EndTyping => {}
+            EditorRequest::Run => {
+                let text = self.drafts.typed().unwrap_or(&input);
+                cx.link().send_message(Message::Open(text.into(), InputOrigin::Editor));
+            }
+            EditorRequest::Discard => {
+                self.drafts.discard(&input);
+                self.error = None;
+                self.focus = Some("#editor");
+            }
+            EditorRequest::RestoreEarlier => {
+                self.drafts.restore_earlier(&input);
+                self.error = None;
+                self.focus = (!self.drafts.has_earlier(&input)).then_some("#editor");
+            }
+        }
+        self.write_entry_text();
+    }
+
+    fn set_condition(&mut self, condition: String, typed: bool) {
+        let Some(target) = &mut self.search_target else { return };
+        if typed && target.typed {
+            self.drafts.type_condition(&condition);
+        }
+        // A field that has just appeared starts with the last condition.
+        target.condition = if typed { self.drafts.condition() } else { condition };
+        target.typed = typed;
+    }
+
     fn request_view(&mut self, cx: &Context<Self>, view_settings: ViewSettings) {
         self.requested = view_settings;
         self.error = None;
@@ -345,6 +403,20 @@ impl Lab {
             host::report_ready(rendered.caption.as_ref());
         }
 
+        let replaces_typed_text = match view_settings.origin {
+            InputOrigin::Address => false,
+            // A typed link or name gives way to the text that it stands for.
+            InputOrigin::Editor => {
+                let typed = self.drafts.typed();
+                rendered.info.text.as_deref().is_some_and(|text| Some(text) != typed)
+                    && view_settings.source.as_string().as_deref() == typed
+            }
+            _ => true,
+        };
+        if is_new && replaces_typed_text {
+            self.drafts.show_input();
+        }
+
         let adds_history_entry = is_new && view_settings.origin != InputOrigin::Address;
         let drawing = rendered.drawing.take().map(Rc::new);
         self.displayed = Some(Displayed { view_settings, rendered, drawing });
@@ -353,6 +425,10 @@ impl Lab {
         }
         if !self.embedded {
             self.write_address(adds_history_entry);
+            if is_new {
+                // A new input may have the same URL, as do all that are too long for a link.
+                self.write_entry_text();
+            }
         }
     }
 

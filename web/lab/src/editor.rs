@@ -7,31 +7,43 @@ use switchyard_text::translate;
 use web_sys::HtmlTextAreaElement;
 use yew::{
     Callback, Html, InputEvent, KeyboardEvent, Properties, TargetCast, component, html,
-    use_effect_with, use_node_ref, use_state_eq,
+    use_effect_with, use_node_ref,
 };
+
+/// What the user does in the editor.
+pub enum EditorRequest {
+    /// The text has become this one.
+    Type(String),
+    /// The changed text has lost the focus.
+    EndTyping,
+    Run,
+    /// Returns to the text of the displayed input.
+    Discard,
+    RestoreEarlier,
+}
 
 /// The properties of [`Editor`].
 #[derive(PartialEq, Properties)]
 pub struct Props {
-    /// The text of the displayed input. The draft (the text being edited) is reset when it changes.
+    /// The text that is being edited.
     pub text: String,
-    /// The error from the most recently run draft.
+    /// Whether the text differs from that of the displayed input.
+    pub is_changed: bool,
+    /// Whether there is another text to restore.
+    pub has_earlier: bool,
+    /// The error from the most recently run text.
     pub error: Option<String>,
     /// The language of the labels.
     pub language: Language,
-    /// Called with the draft when the user runs it.
-    pub run: Callback<String>,
+    /// Called with what the user does.
+    pub request: Callback<EditorRequest>,
 }
 
 /// A text editor with line numbers. An error highlights its line and moves the caret there.
 #[component]
-pub fn Editor(Props { text, error, language, run }: &Props) -> Html {
+pub fn Editor(Props { text, is_changed, has_earlier, error, language, request }: &Props) -> Html {
     let node = use_node_ref();
-    let draft = use_state_eq(|| text.clone());
-    let reset = draft.setter();
-    use_effect_with(text.clone(), move |text| reset.set(text.clone()));
-
-    let lines = draft.split('\n').count();
+    let lines = text.split('\n').count();
     let error_line =
         error.as_deref().and_then(error_line_number).filter(|line| (1..=lines).contains(line));
 
@@ -56,14 +68,11 @@ pub fn Editor(Props { text, error, language, run }: &Props) -> Html {
         }
     });
 
-    let write = draft.setter();
-    let oninput = move |event: InputEvent| {
-        write.set(event.target_unchecked_into::<HtmlTextAreaElement>().value())
-    };
-    let run = {
-        let draft = draft.clone();
-        run.reform(move |()| (*draft).clone())
-    };
+    let oninput = request.reform(|event: InputEvent| {
+        EditorRequest::Type(event.target_unchecked_into::<HtmlTextAreaElement>().value())
+    });
+    let onchange = request.reform(|_| EditorRequest::EndTyping);
+    let run = request.reform(|()| EditorRequest::Run);
     let onclick = run.reform(|_| ());
     let onkeydown = move |event: KeyboardEvent| {
         if event.key() == "Enter" && (event.ctrl_key() || event.meta_key()) {
@@ -90,12 +99,14 @@ pub fn Editor(Props { text, error, language, run }: &Props) -> Html {
                 </pre>
                 <textarea ref={node} id="editor" data-testid="editor" aria-labelledby="editor-title" aria-invalid={error.is_some().to_string()}
                     rows={(lines + 1).max(6).to_string()} placeholder={translate!(language, "A text of more than 100 kB is not shown here.", "超过 100 kB 的文本不在这里显示。")}
-                    wrap="off" spellcheck="false" autocapitalize="off" value={(*draft).clone()} {oninput} {onkeydown} />
+                    wrap="off" spellcheck="false" autocapitalize="off" autocomplete="off" value={text.clone()} {oninput} {onchange} {onkeydown} />
             </div>
             if let Some(error) = error { { error_alert("editor-error", error) } }
             <p class="row">
                 <button class="main" data-testid="run" {onclick}>{ translate!(language, "Run", "运行") }</button>
                 <span class="soft keys"><kbd>{ "Ctrl" }</kbd>{ " + " }<kbd>{ "Enter" }</kbd></span>
+                <button data-testid="earlier-draft" hidden={!has_earlier} onclick={request.reform(|_| EditorRequest::RestoreEarlier)}>{ translate!(language, "Earlier draft", "之前的草稿") }</button>
+                <button data-testid="discard" hidden={!is_changed} onclick={request.reform(|_| EditorRequest::Discard)}>{ translate!(language, "Discard changes", "放弃修改") }</button>
             </p>
         </section>
     }

@@ -225,7 +225,7 @@ fn conditions(props: &Props, running: bool) -> Html {
             </Select>
             if props.typed {
                 <input type="text" data-testid="condition" aria-label={translate!(language, "Your condition", "你的条件")} maxlength="500" required=true
-                    placeholder={props.conditions.last().map(|suggestion| suggestion.en.clone())} autocapitalize="off" spellcheck="false" {oninput} />
+                    placeholder={props.conditions.last().map(|suggestion| suggestion.en.clone())} autocapitalize="off" spellcheck="false" value={props.condition.clone()} {oninput} />
             }
         </fieldset>
     }

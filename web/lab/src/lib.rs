@@ -8,6 +8,7 @@
 //! | --- | --- |
 //! | [`protocol`], `connection` | requests and replies; the connection to a web worker |
 //! | `address` | the URL, and the snippet for other pages |
+//! | `drafts` | the typed text, in the browser's storage |
 //! | `app` | the state of the page, and its frame |
 //! | `picture`, `time_window`, `pager` | a drawing with its keyboard focus stops; zoom and pan; paging |
 //! | `playback`, `chooser` | stepping through a counterexample; the dialog of built-in examples |
@@ -19,6 +20,7 @@
 pub mod protocol;
 mod connection;
 mod address;
+mod drafts;
 mod app;
 mod picture;
 mod time_window;

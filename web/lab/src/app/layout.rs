@@ -26,13 +26,11 @@ impl Lab {
             Some((InputOrigin::Editor, error)) if self.editing => (Some(error.clone()), None),
             error => (None, error.as_ref().map(|(_, error)| error)),
         };
-        let text = self
-            .displayed
-            .as_ref()
-            .and_then(|displayed| displayed.rendered.info.text.clone())
-            .unwrap_or_default();
-        let run =
-            cx.link().callback(|text: String| Message::Open(text.into(), InputOrigin::Editor));
+        let unsaved = translate!(
+            language,
+            "This browser cannot save your work. It may be lost when you leave or reload the page.",
+            "此浏览器无法保存你的内容，离开或刷新页面后可能丢失。"
+        );
 
         html! {
             <>
@@ -45,7 +43,8 @@ impl Lab {
                         if let Some(InputOrigin::File { note: Some(note), .. }) = self.displayed.as_ref().map(|displayed| &displayed.view_settings.origin) {
                             <p class="soft" role="status" data-testid="sheet-note">{ note }</p>
                         }
-                        if self.editing { <Editor {text} error={editor_error} {language} {run} /> }
+                        if self.drafts.has_unsaved_work() { { error_alert("unsaved", &unsaved) } }
+                        if self.editing { { self.editor(cx, editor_error) } }
                         <section class="card" aria-labelledby="headline" aria-busy={self.pending.is_some().to_string()}>
                             <div ref={&self.picture_ref}>{ self.figure(cx) }</div>
                         </section>
@@ -75,6 +74,15 @@ impl Lab {
                     }
                 </div>
             </main>
+        }
+    }
+
+    fn editor(&self, cx: &Context<Self>, error: Option<String>) -> Html {
+        let input = self.input_text();
+        let text = self.drafts.typed().unwrap_or(input);
+        html! {
+            <Editor text={text.to_owned()} is_changed={text != input} has_earlier={self.drafts.has_earlier(input)}
+                {error} language={self.language} request={cx.link().callback(Message::Editor)} />
         }
     }
 
