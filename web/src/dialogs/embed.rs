@@ -1,5 +1,6 @@
 //! The embed dialog: options, a live preview, the snippet, and download sizes.
 
+mod choices;
 mod view;
 
 use crate::background::{BackgroundWorker, WorkerJob, WorkerMessage};
@@ -8,6 +9,7 @@ use crate::state::Scene;
 use crate::widgets::dialog::Modal;
 use crate::widgets::stylesheet::Stylesheet;
 use crate::{browser, page_url, panels};
+use choices::PageChoices;
 use gloo_events::EventListener;
 use js_sys::Reflect;
 use std::rc::Rc;
@@ -199,6 +201,7 @@ impl Component for EmbedDialog {
             None => still::title(&scene.frame, scene.ui.lang),
         };
 
+        let PageChoices { form, theme, lang, height } = PageChoices::read(scene);
         let mut dialog = Self {
             link_at_now,
             link_at_start,
@@ -216,7 +219,7 @@ impl Component for EmbedDialog {
             title,
             // The table of jobs holds its run at the end, from where a figure has nothing to play.
             starts_now: !scene.ui.mode.hides_run,
-            form: SnippetForm::Element,
+            form,
             layout: EmbedLayout {
                 headline: compares_runs(scene),
                 // This picture is the scenario's topic-specific view, which the stage can show
@@ -226,9 +229,9 @@ impl Component for EmbedDialog {
             },
             autoplay: false,
             speed: (!scene.frame.is_speed_auto).then_some(scene.frame.chosen_speed),
-            theme: None,
-            lang: None,
-            height: None,
+            theme,
+            lang,
+            height,
             location: None,
             width: None,
             is_preview_running: false,
@@ -265,6 +268,7 @@ impl Component for EmbedDialog {
             self.error = None;
         }
 
+        let old_choices = self.page_choices();
         match msg {
             Msg::Form(form) => self.form = form,
             Msg::Stage(stage) => {
@@ -316,6 +320,10 @@ impl Component for EmbedDialog {
                     template.and_then(|template| self.save_offline_page(cx.props(), &template));
                 self.error = saved.err();
             }
+        }
+
+        if self.page_choices() != old_choices {
+            self.page_choices().store(cx.props());
         }
         true
     }
@@ -370,6 +378,10 @@ fn listener(cx: &Context<EmbedDialog>) -> Option<EventListener> {
 }
 
 impl EmbedDialog {
+    fn page_choices(&self) -> PageChoices {
+        PageChoices { form: self.form, theme: self.theme, lang: self.lang, height: self.height }
+    }
+
     /// Returns the chosen options. If the run is too long to appear in the host page, they refer to
     /// a file next to that page.
     fn options(&self) -> EmbedOptions {

@@ -1,9 +1,8 @@
 //! The exercise maker: a form that turns the current run into an exercise, a prediction question, a
 //! code exercise or a design brief. The result is offered as a link, an embed snippet and a file.
 //!
-//! The form is saved in browser storage, so it survives trying the exercise and reloading. Fields
-//! report a change when editing ends, not on every keystroke, because each change runs the whole
-//! scenario.
+//! The form is a draft, which is stored at every keystroke. The exercise is built only when the
+//! editing of a field ends, because that runs the whole scenario.
 
 mod bilingual;
 mod code;
@@ -55,6 +54,8 @@ const BRIEF_FRAME_HEIGHT: u32 = 1_200;
 pub enum Msg {
     /// The form was changed.
     Edit(Edit),
+    /// A text is being typed.
+    Type(Edit),
     /// A field could not read its entry.
     Refuse(Refusal),
     /// The next slice of the check of a brief's starting design is due.
@@ -63,6 +64,8 @@ pub enum Msg {
     CaptureRun,
     /// Resets the form.
     Clear,
+    /// Returns to the latest earlier version of the form.
+    RestoreEarlier,
     /// Opens the exercise as a student would see it.
     Try,
     /// Downloads the exercise file.
@@ -93,6 +96,9 @@ pub struct ExerciseMaker {
     check: Option<(DesignCheck, Timeout)>,
     /// The text of the stored form, as this one last read or wrote it.
     stored: Option<Rc<str>>,
+    /// The number of times that another form has taken the place of this one. It is the key of the
+    /// fields, because a `<select>` ignores `selected` once the user has changed it.
+    generation: usize,
     build_result: Result<(Assignment, Solvability), String>,
     status: String,
     /// Listener that ends the edit of the focused field before Escape closes the dialog.
@@ -118,10 +124,20 @@ impl Component for ExerciseMaker {
         let scene = cx.props();
         match msg {
             Msg::Edit(Edit(edit)) => self.edit(cx, edit),
+            Msg::Type(Edit(edit)) => {
+                edit(&mut self.draft);
+                self.store(scene, DraftEdit::Type);
+                return false;
+            }
             Msg::Refuse(refusal) => self.refusal = Some(refusal),
             Msg::CheckDue => return self.advance_check(cx),
             Msg::CaptureRun => self.edit(cx, |draft| draft.replace_run(capture_run(scene))),
             Msg::Clear => self.edit(cx, |draft| *draft = new_draft(scene)),
+            Msg::RestoreEarlier => {
+                let id = stored_draft(scene).id().clone();
+                scene.send(Command::Draft(id, DraftEdit::RestoreEarlier));
+                browser::focus_soon("make-restore".to_owned());
+            }
             Msg::Try => {
                 scene.send(Command::CloseDialog);
                 scene.send(Command::OpenFile(FILE.to_owned(), self.yaml().into_bytes()));
@@ -151,18 +167,19 @@ impl Component for ExerciseMaker {
         // Rendering again for each new frame would overwrite what is being typed.
         let (draft, old_draft) = (stored_draft(cx.props()), stored_draft(old));
         if draft.text() != old_draft.text() && draft.text() != self.stored.as_ref() {
-            // Another tab has changed the form.
-            *self = Self::create(cx);
+            // The form comes from another tab, or from the earlier versions.
+            *self = Self { generation: self.generation + 1, ..Self::create(cx) };
             return true;
         }
         draft.is_unsaved() != old_draft.is_unsaved()
+            || has_earlier_form(&draft) != has_earlier_form(&old_draft)
     }
 
     fn view(&self, cx: &Context<Self>) -> Html {
         html! {
             <Modal scene={cx.props().clone()} title={Text::MakeTitle} name="maker-sheet">
                 <Stylesheet text={include_str!("exercise_maker/style.css")} />
-                <div class="maker">
+                <div class="maker" key={self.generation}>
                     <div class="maker-form">{ self.form(cx, self.rule_fields(cx)) }</div>
                     <div class="maker-result">{ self.result(cx) }</div>
                 </div>
@@ -173,6 +190,10 @@ impl Component for ExerciseMaker {
 
 fn stored_draft(scene: &Scene) -> Draft {
     Draft::read(&scene.ui.storage, DraftId::new(DRAFT_NAME, &scene.ui.lasting_student))
+}
+
+fn has_earlier_form(stored: &Draft) -> bool {
+    stored.has_earlier(stored.text().map_or("", |text| text))
 }
 
 /// Returns a timer after which the check continues.
@@ -225,7 +246,7 @@ impl ExerciseMaker {
         let actions = names.as_ref().map(suggestions::applicable_inputs).unwrap_or_default();
         let conditions = names.as_ref().map(suggestions::conditions).unwrap_or_default().into();
 
-        // A field reports its text only when it loses the focus.
+        // A field of a number reports it only when it loses the focus.
         let _escape_listener = browser::window().map(|window| {
             let options = EventListenerOptions::run_in_capture_phase();
             EventListener::new_with_options(&window, "keydown", options, |event| {
@@ -241,6 +262,7 @@ impl ExerciseMaker {
             refusal: None,
             check: None,
             stored: None,
+            generation: 0,
             draft,
             offered_inputs: actions,
             suggested_goals: conditions,
@@ -251,14 +273,15 @@ impl ExerciseMaker {
     }
 
     fn edit(&mut self, cx: &Context<Self>, edit: impl FnOnce(&mut ExerciseDraft)) {
-        let mut draft = std::mem::take(&mut self.draft);
-        edit(&mut draft);
         let scene = cx.props();
-        let text: Rc<str> = serde_json::to_string(&draft).unwrap_or_default().into();
-        let id = stored_draft(scene).id().clone();
-        scene.send(Command::Draft(id, DraftEdit::Type(Rc::clone(&text))));
+        let before = self.draft.clone();
+        edit(&mut self.draft);
+        let has_lost_work = self.draft.lacks_work_of(&before);
+        self.store(scene, if has_lost_work { DraftEdit::Replace } else { DraftEdit::Type });
 
-        let old = std::mem::replace(self, Self { stored: Some(text), ..Self::new(draft, scene) });
+        let built = Self::new(std::mem::take(&mut self.draft), scene);
+        let new = Self { stored: self.stored.take(), generation: self.generation, ..built };
+        let old = std::mem::replace(self, new);
         // The name of an exercise is a hash of its rules, so new wording needs no new check.
         match (old.build_result, &mut self.build_result) {
             (Ok((before, known)), Ok((after, solvability @ Solvability::Checking)))
@@ -269,6 +292,12 @@ impl ExerciseMaker {
             }
             _ => self.start_check(cx),
         }
+    }
+
+    fn store(&mut self, scene: &Scene, edit: fn(Rc<str>) -> DraftEdit) {
+        let text: Rc<str> = serde_json::to_string(&self.draft).unwrap_or_default().into();
+        self.stored = Some(Rc::clone(&text));
+        scene.send(Command::Draft(stored_draft(scene).id().clone(), edit(text)));
     }
 
     /// Starts checking the starting design, if the exercise is a brief.

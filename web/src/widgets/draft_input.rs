@@ -62,7 +62,8 @@ impl Component for DraftInput {
             Some(entered) => field.value() == entered,
             None => self.written.as_ref() != Some(value),
         };
-        if is_outdated {
+        // After a write, a browser may not report the end of the edit in progress.
+        if is_outdated && field.value() != value.as_str() {
             field.set_value(value);
         }
         self.written = Some(value.clone());

@@ -4,7 +4,7 @@
 use super::ExerciseMaker;
 use super::code::{CodeExercise, MetricBound, SEEDS_MAX, reference_policies};
 use super::draft::ExerciseDraft;
-use super::form::{edit_callback, text_callback};
+use super::form::{Typing, edit_callback, text_callback};
 use crate::browser;
 use crate::widgets::form::labelled_select;
 use crate::widgets::icons::icon;
@@ -61,6 +61,8 @@ pub fn fields(cx: &Context<ExerciseMaker>, code: &CodeExercise, roles: &[Role]) 
             code.seeds = text.parse().unwrap_or(code.seeds).clamp(1, SEEDS_MAX)
         }),
     );
+    let Typing { oninput, onchange } =
+        Typing::new(cx, edit_code(|code, text| code.starter_code = text));
     let add = edit_callback(
         cx,
         edit_code(|code, _| code.bounds.extend(CodeExercise::new(code.role).bounds)),
@@ -74,8 +76,7 @@ pub fn fields(cx: &Context<ExerciseMaker>, code: &CodeExercise, roles: &[Role]) 
                     <input type="number" min="1" max={SEEDS_MAX.to_string()} data-testid="make-seeds" value={code.seeds.to_string()} onchange={seeds} /></label>
             </li></ol>
             <label class="field"><span>{ scene.translate(Text::MakeStarterScript) }</span>
-                <textarea class="maker-start" rows="5" spellcheck="false" data-testid="make-start" value={code.starter_code.clone()}
-                    onchange={text_callback(cx, edit_code(|code, text| code.starter_code = text))} /></label>
+                <textarea class="maker-start" rows="5" spellcheck="false" data-testid="make-start" value={code.starter_code.clone()} {oninput} {onchange} /></label>
             <fieldset>
                 <legend>{ scene.translate(Text::CodeTestsSingleSeed) }</legend>
                 <ol class="maker-lines">{ for code.bounds.iter().enumerate().map(|(index, bound)| test_row(cx, code, index, bound)) }</ol>

@@ -42,6 +42,14 @@ pub struct GoalRow {
     pub goal: Goal,
 }
 
+impl GoalRow {
+    /// Returns the goal without the spaces around a typed description.
+    fn trimmed_goal(&self) -> Goal {
+        let say = self.goal.say.translate(Lang::En.tag());
+        if say.trim() == say { self.goal.clone() } else { Goal::new(&self.goal.when, say.trim()) }
+    }
+}
+
 /// A snapshot of the run from which the exercise is made.
 #[derive(Clone, Debug, Default, PartialEq, Serialize, Deserialize)]
 #[serde(default)]
@@ -160,6 +168,23 @@ impl ExerciseDraft {
             && self.choices.is_empty()
             && self.allowed_inputs.is_empty()
             && texts.iter().all(|text| text.is_empty())
+    }
+
+    /// Returns whether this lacks the brief of `older`, or one of its texts.
+    pub fn lacks_work_of(&self, older: &Self) -> bool {
+        let texts = self.texts();
+        older.brief.is_some() && self.brief.is_none()
+            || older.texts().iter().any(|text| !text.is_empty() && !texts.contains(text))
+    }
+
+    /// Returns the texts that a teacher can type.
+    fn texts(&self) -> Vec<&str> {
+        let mut texts = vec![self.title.as_str(), self.task.as_str(), self.hints.as_str()];
+        texts.extend(self.code.as_ref().map(|code| code.starter_code.as_str()));
+        for GoalRow { goal, .. } in self.goals.iter().chain(&self.choices) {
+            texts.extend([goal.when.as_str(), goal.say.translate(Lang::En.tag())]);
+        }
+        texts
     }
 
     /// Makes the draft a brief about its run, with rules that fit that run.
@@ -289,7 +314,7 @@ impl ExerciseDraft {
     fn file(&self) -> ExerciseFile {
         let filled_rows = || self.goal_rows().iter().filter(|row| !row.goal.when.trim().is_empty());
         let goals_of_kind = |kind| {
-            filled_rows().filter(|row| row.kind == kind).map(|row| row.goal.clone()).collect()
+            filled_rows().filter(|row| row.kind == kind).map(GoalRow::trimmed_goal).collect()
         };
         let rule_override = self.rule_override();
         let mut file = self.base_file(if self.is_prediction {
@@ -301,7 +326,7 @@ impl ExerciseDraft {
         });
         if self.is_prediction {
             file.at = self.run.now;
-            file.choices = filled_rows().map(|row| row.goal.clone()).collect();
+            file.choices = filled_rows().map(GoalRow::trimmed_goal).collect();
         } else {
             file.set.extend(rule_override);
             file.may = self.allowed_inputs.clone();
@@ -338,6 +363,7 @@ mod tests {
     use super::*;
     use switchyard_api::builtin;
     use switchyard_api::scenario::{Input, from_text, to_yaml};
+    use switchyard_api::script::Role;
 
     fn goal_row(when: &str) -> GoalRow {
         GoalRow { kind: GoalKind::Reach, goal: Goal::new(when, "") }
@@ -347,6 +373,16 @@ mod tests {
         let mut session = Session::new(builtin::scenario("leader-crash").unwrap()).unwrap();
         session.seek(at);
         session
+    }
+
+    #[test]
+    fn a_form_loses_work_with_a_text_but_not_with_a_setting() {
+        let typed = ExerciseDraft { goals: vec![goal_row("no leader")], ..Default::default() };
+        let with_script =
+            ExerciseDraft { code: Some(CodeExercise::new(Role::Queue)), ..typed.clone() };
+        assert!(ExerciseDraft::default().lacks_work_of(&typed));
+        assert!(typed.lacks_work_of(&with_script));
+        assert!(!ExerciseDraft { is_prediction: true, ..typed.clone() }.lacks_work_of(&typed));
     }
 
     fn failover_draft(session: &Session) -> ExerciseDraft {
@@ -422,7 +458,7 @@ mod tests {
     #[test]
     fn code_exercise_tests_the_teachers_script_but_omits_it() {
         switchyard_script::install();
-        let role = switchyard_api::script::Role::Queue;
+        let role = Role::Queue;
         let build = |key: &str, max: f64| {
             let script = Script::new(&format!("fn key(task, now) {{ {key} }}"));
             let session = Session::new(
@@ -452,7 +488,7 @@ mod tests {
     #[test]
     fn trivial_passing_script_is_reported() {
         switchyard_script::install();
-        let role = switchyard_api::script::Role::Queue;
+        let role = Role::Queue;
         let mut code = CodeExercise {
             starter_code: "fn key(task, now) { -task.work }".to_owned(),
             ..CodeExercise::new(role)

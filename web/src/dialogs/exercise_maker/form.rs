@@ -3,7 +3,7 @@
 use super::code::CodeExercise;
 use super::draft::{ExerciseDraft, GoalKind, GoalRow};
 use super::suggestions;
-use super::{Edit, ExerciseMaker, Msg};
+use super::{Edit, ExerciseMaker, Msg, has_earlier_form, stored_draft};
 use crate::browser;
 use crate::widgets::draft_input::DraftInput;
 use crate::widgets::form::{checkbox, labelled_select};
@@ -14,7 +14,7 @@ use switchyard_view::numbers::format_time;
 use switchyard_view::text::{Text, translate_protocol_phrase};
 use switchyard_view::wording::exercise::allowed_input_label;
 use web_sys::{HtmlInputElement, HtmlTextAreaElement};
-use yew::{Callback, Context, Event, Html, MouseEvent, TargetCast, html};
+use yew::{Callback, Context, Event, Html, InputEvent, MouseEvent, TargetCast, html};
 
 /// The choices of when a goal's condition must hold: at some point, never, or at the end of the
 /// run.
@@ -41,14 +41,35 @@ pub fn text_callback(
     cx: &Context<ExerciseMaker>,
     edit: impl Fn(&mut ExerciseDraft, String) + Clone + 'static,
 ) -> Callback<Event> {
-    edit_callback(cx, edit).reform(|event: Event| {
-        let input_value = event.target_dyn_into::<HtmlInputElement>().map(|field| field.value());
-        input_value
-            .or_else(|| {
-                event.target_dyn_into::<HtmlTextAreaElement>().map(|textarea| textarea.value())
-            })
-            .unwrap_or_default()
-    })
+    edit_callback(cx, edit).reform(|event: Event| field_text(&event))
+}
+
+/// The callbacks of a field for free text, which is stored as it is typed.
+pub struct Typing {
+    pub oninput: Callback<InputEvent>,
+    pub onchange: Callback<Event>,
+}
+
+impl Typing {
+    /// Creates the callbacks that apply `edit` to the draft, passing the text of the field.
+    pub fn new(
+        cx: &Context<ExerciseMaker>,
+        edit: impl Fn(&mut ExerciseDraft, String) + Clone + 'static,
+    ) -> Self {
+        let onchange = text_callback(cx, edit.clone());
+        let oninput = cx.link().callback(move |event: InputEvent| {
+            let (edit, text) = (edit.clone(), field_text(&event));
+            Msg::Type(Edit(Box::new(move |draft| edit(draft, text))))
+        });
+        Self { oninput, onchange }
+    }
+}
+
+fn field_text(event: &Event) -> String {
+    let input_value = event.target_dyn_into::<HtmlInputElement>().map(|field| field.value());
+    input_value
+        .or_else(|| event.target_dyn_into::<HtmlTextAreaElement>().map(|field| field.value()))
+        .unwrap_or_default()
 }
 
 /// Returns an edit of the draft that applies `edit` to the goal row at `index`. The row may no
@@ -91,10 +112,12 @@ impl ExerciseMaker {
         let start_brief =
             draft.brief.is_none().then(|| edit_callback(cx, |draft, _| draft.start_brief()));
 
-        let textarea = |text: Text, id: &'static str, value: &str, onchange: Callback<Event>| {
-            html! { <label class="field"><span>{ scene.translate(text) }</span><DraftInput value={value.to_owned()}><textarea rows="2" data-testid={id} {onchange} /></DraftInput></label> }
+        let textarea = |text: Text, id: &'static str, value: &str, typing: Typing| {
+            let Typing { oninput, onchange } = typing;
+            html! { <label class="field"><span>{ scene.translate(text) }</span><DraftInput value={value.to_owned()}><textarea rows="2" data-testid={id} {oninput} {onchange} /></DraftInput></label> }
         };
         let task = if draft.is_prediction { Text::MakeQuestion } else { Text::MakeTask };
+        let title = Typing::new(cx, |draft, text| draft.title = text);
 
         html! {
             <>
@@ -110,9 +133,9 @@ impl ExerciseMaker {
                     { self.goal_list(cx) }
                 }
                 <label class="field"><span>{ scene.translate(Text::MakeName) }</span>
-                    <DraftInput value={draft.title.clone()}><input type="text" data-testid="make-title" onchange={text_callback(cx, |draft, text| draft.title = text)} /></DraftInput></label>
-                { textarea(task, "make-task", &draft.task, text_callback(cx, |draft, text| draft.task = text)) }
-                if !draft.is_prediction { { textarea(Text::MakeHints, "make-hints", &draft.hints, text_callback(cx, |draft, text| draft.hints = text)) } }
+                    <DraftInput value={draft.title.clone()}><input type="text" data-testid="make-title" oninput={title.oninput} onchange={title.onchange} /></DraftInput></label>
+                { textarea(task, "make-task", &draft.task, Typing::new(cx, |draft, text| draft.task = text)) }
+                if !draft.is_prediction { { textarea(Text::MakeHints, "make-hints", &draft.hints, Typing::new(cx, |draft, text| draft.hints = text)) } }
             </>
         }
     }
@@ -141,6 +164,9 @@ impl ExerciseMaker {
                     <strong data-testid="make-run">{ prediction_title.unwrap_or_else(|| run.title.clone()) }</strong>
                     <button class="plain boxed" data-testid="make-take" onclick={cx.link().callback(|_| Msg::CaptureRun)}>{ scene.translate(Text::MakeUseCurrentRun) }</button>
                     <button class="plain boxed" data-testid="make-clear" onclick={cx.link().callback(|_| Msg::Clear)}>{ scene.translate(Text::MakeClear) }</button>
+                    if has_earlier_form(&stored_draft(scene)) {
+                        <button class="plain boxed" id="make-restore" data-testid="make-restore" onclick={cx.link().callback(|_| Msg::RestoreEarlier)}>{ scene.translate(Text::DraftRestore) }</button>
+                    }
                 </div>
                 <div class="verbs">
                     <label class="tick">{ scene.translate(Text::MakeUntil) }
@@ -250,10 +276,10 @@ impl ExerciseMaker {
             cx,
             edit_row(index, |row, chosen: usize| row.kind = GOAL_KINDS[chosen].0),
         );
-        let on_condition = text_callback(cx, edit_row(index, |row, text| row.goal.when = text));
-        let on_description = text_callback(
+        let condition = Typing::new(cx, edit_row(index, |row, text| row.goal.when = text));
+        let description = Typing::new(
             cx,
-            edit_row(index, |row, text: String| row.goal.say = text.trim().into()),
+            edit_row(index, |row, text: String| row.goal.say = text.as_str().into()),
         );
         let remove = edit_callback(cx, move |draft, _| {
             if index < draft.goal_rows().len() {
@@ -269,9 +295,9 @@ impl ExerciseMaker {
             <li key={format!("{index}/{}", self.draft.goal_rows().len())} data-testid="make-line">
                 if !self.draft.is_prediction { { labelled_select(scene, Text::MakeWhen, "make-kind", &kinds, kind, choose) } }
                 <label><span>{ scene.translate(Text::MakeCondition) }</span>
-                    <input type="text" class="maker-when" spellcheck="false" autocapitalize="off" data-testid="make-when" value={row.goal.when.clone()} onchange={on_condition} /></label>
+                    <input type="text" class="maker-when" spellcheck="false" autocapitalize="off" data-testid="make-when" value={row.goal.when.clone()} oninput={condition.oninput} onchange={condition.onchange} /></label>
                 <label><span>{ scene.translate(Text::MakeStudentText) }</span>
-                    <input type="text" value={row.goal.say.translate(scene.ui.lang.tag()).to_owned()} onchange={on_description} /></label>
+                    <input type="text" value={row.goal.say.translate(scene.ui.lang.tag()).to_owned()} oninput={description.oninput} onchange={description.onchange} /></label>
                 <button class="plain square" title={name.clone()} aria-label={name} onclick={remove}>{ icon("close") }</button>
             </li>
         }
