@@ -1,4 +1,5 @@
 // The guide's form (web/site/src/guide/scorm.rs): reads what to pack, and saves the package.
+import { keepFields } from "../teach/fields.js";
 
 /** The longest link that is read. */
 const LINK_MAX = 200_000;
@@ -48,6 +49,7 @@ async function save() {
   status.textContent = say(`Saved ${file.name}, ${size}.`, `已保存 ${file.name}，${size}。`);
 }
 
+form.addEventListener("input", showFields);
 form.addEventListener("change", showFields);
 form.addEventListener("submit", async (event) => {
   event.preventDefault();
@@ -62,5 +64,5 @@ form.addEventListener("submit", async (event) => {
   }
   button.ariaDisabled = "false";
 });
-showFields();
+keepFields(form, "scorm").open();
 form.hidden = false;

@@ -1,4 +1,6 @@
-// The class page: pasted codes or an exported file in, a table and four CSV files out. Nothing is stored, and nothing is sent.
+// The class page: pasted codes or an exported file in, a table and four CSV files out. Nothing is sent, and no file is stored.
+import { keepFields } from "./fields.js";
+import { keepInTab } from "./kept.js";
 import { ask, built, lang, part, serve, showNotes } from "./tool.js";
 
 /** An element of HTML up to its end tag, or a word. */
@@ -18,6 +20,12 @@ function offer(id, csv) {
 
 const pasted = part(tool, "[name=text]", HTMLTextAreaElement);
 const exported = part(tool, "[name=export]", HTMLInputElement);
+/** @type {Set<string>} The lines of the export that was read last. They are not kept, even if the teacher corrects some. */
+let exportedLines = new Set();
+const linesOfPasted = () => pasted.value.split("\n").filter((line) => line.trim() !== "");
+keepFields(part(tool, "form", HTMLFormElement), "class").open();
+keepInTab(pasted, "class.text", () => !linesOfPasted().some((line) => exportedLines.has(line)));
+
 // The text is shown as it was read, so a chosen file and a pasted text are never both in force.
 exported.addEventListener("change", () => {
   pasted.required = !exported.files?.length;
@@ -85,6 +93,7 @@ serve(tool, async () => {
   if (file) {
     [exported.value, pasted.required] = ["", true];
     pasted.value = await ask("classText", file);
+    exportedLines = new Set(linesOfPasted());
   }
   const links = part(tool, "[name=links]", HTMLTextAreaElement).value.match(SNIPPET_OR_LINK) ?? [];
   const files = [...(part(tool, "[name=files]", HTMLInputElement).files ?? [])];

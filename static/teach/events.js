@@ -1,5 +1,6 @@
 // The page "Type your events". The address holds what is shown: `#events=…&compare=a&compare=b`, or `#practice=SEED`.
-import { element, followAddress, goTo, homeworkAddress, latestAnswer, nextSeed, practiceSeed, question, saveAddress, setMode, setVerdict, words } from "./question.js";
+import { keepAnswers } from "./fields.js";
+import { element, goTo, homeworkAddress, keepQuestion, latestAnswer, nextSeed, practiceSeed, question, setMode, setVerdict, words } from "./question.js";
 import { askClocks, built, part, showNotes } from "./tool.js";
 
 /** Most half-typed lines are errors, so the answer waits for a pause. */
@@ -10,13 +11,14 @@ const practice = part(question, ".practice", HTMLFormElement);
 const events = part(typed, "textarea", HTMLTextAreaElement);
 const choosers = [...typed.querySelectorAll("select")];
 const blanks = part(practice, ".blanks", HTMLElement);
+const kept = keepQuestion(["events", "compare"], show);
+const fillAnswers = keepAnswers(practice, "events.practice");
 /** @type {string[]} */
 let compare = [];
 let seed = 1;
 let typingTimer = 0;
 
 const link = (/** @type {string} */ name) => part(question, `[data-testid=timestamps-${name}]`, HTMLAnchorElement);
-const typedAddress = () => [["events", events.value], ...compare.map((name) => ["compare", name])];
 
 /**
  * Calls the program and draws its diagram. Returns nothing after an error, or if a newer request has been made.
@@ -68,6 +70,7 @@ async function showQuestion() {
 
   blanks.replaceChildren(...drawn.names.map(stampRow), ...drawn.pairs.map(relationRow));
   blanks.querySelectorAll("[name]").forEach((field, index) => field.setAttribute("data-testid", `timestamps-entry-${index}`));
+  fillAnswers(String(seed));
   blanks.inert = false;
   link("solution").href = `events.html#${new URLSearchParams({ events: drawn.events })}`;
   setVerdict(words("question", seed));
@@ -95,14 +98,14 @@ function show(given) {
   }
 
   setMode("answers");
-  events.value = given.get("events") ?? events.value;
+  events.value = given.get("events") ?? events.defaultValue;
   compare = given.getAll("compare");
   return showTyped();
 }
 
 typed.addEventListener("input", ({ target }) => {
   if (target !== events) compare = choosers.map((chooser) => chooser.value);
-  saveAddress(typedAddress());
+  kept.edit([["events", events.value], ...compare.map((name) => ["compare", name])]);
   clearTimeout(typingTimer);
   typingTimer = window.setTimeout(showTyped, target === events ? TYPING_PAUSE_MS : 0);
 });
@@ -110,8 +113,8 @@ practice.addEventListener("submit", (event) => {
   event.preventDefault();
   if (!blanks.inert) void check();
 });
-const destinations = { practise: () => ({ practice: String(seed) }), next: () => ({ practice: String(nextSeed(seed)) }), back: typedAddress };
+const destinations = { practise: () => ({ practice: String(seed) }), next: () => ({ practice: String(nextSeed(seed)) }), back: kept.latest };
 for (const [name, address] of Object.entries(destinations)) {
   part(question, `[data-testid=timestamps-${name}]`, HTMLElement).addEventListener("click", () => goTo(address()));
 }
-followAddress(["events", "practice"], show);
+kept.start();

@@ -1,4 +1,8 @@
 // The homework page: one sheet and its answers on the screen, all of either on paper, or as a question bank in a file.
+import { addressFields, saveAddress } from "./address.js";
+import { hasUnsavedDraft } from "./draft.js";
+import { keepFields, readFields, writeFields } from "./fields.js";
+import { keepInTab } from "./kept.js";
 import { ask, built, lang, part, serve, showNotes } from "./tool.js";
 
 const FIELDS = "input, textarea, select";
@@ -32,6 +36,7 @@ const tool = part(document, "#homework-tool", HTMLElement);
 const form = part(tool, "form", HTMLFormElement);
 const subject = /** @type {RadioNodeList} */ (form.elements.namedItem("subject"));
 const jobTable = part(form, "[data-testid=homework-table]", HTMLTextAreaElement);
+const { kept, open } = keepFields(form, "homework");
 const isBankForm = tool.closest(".bank-form") !== null;
 const chooser = part(tool, ".result select", HTMLSelectElement);
 /** @type {import("switchyard").HomeworkPages} */
@@ -49,10 +54,13 @@ function showSubject() {
   }
 }
 
-/** Takes the subject, the question and its rules from the link "Make homework" of a student's form, or from `writeAddresses`. */
+/** Returns whether the address has a question, from the link "Make homework" of a student's form or from `writeAddresses`. */
+const hasQuestionInAddress = () => ["subject", ...Object.values(MODEL_FIELDS)].some((name) => addressFields().has(name));
+
+/** Fills the form with the subject, the question and the rules in the address, and returns it as the text of a draft. */
 function fillFromAddress() {
-  const given = new URLSearchParams(location.hash.slice(1));
-  if (!Object.values(MODEL_FIELDS).some((name) => given.has(name)) && !given.has("subject")) return;
+  const given = addressFields();
+  writeFields(form);
   // Released links name no subject.
   subject.value = given.get("subject") ?? (given.get("timestamps") === "true" ? "timestamps" : "jobs");
   showSubject();
@@ -63,11 +71,12 @@ function fillFromAddress() {
     if (field instanceof HTMLInputElement && field.type === "checkbox") field.checked = given.getAll(field.name).includes(field.value);
     else field.value = given.get(field.name) ?? "";
   }
-  writeAddresses();
+  return readFields(form);
 }
 
 /** Keeps the form's entries in the page's address, and in its links to the other pages with this form. */
-function writeAddresses() {
+function writeAddresses(/** @type {Event} */ { target }) {
+  if (kept.text === undefined) return;
   const entries = new URLSearchParams();
   for (const [name, value] of new FormData(form)) entries.append(name, String(value));
   // Addresses are shared, so they must not name students.
@@ -78,15 +87,14 @@ function writeAddresses() {
     if (!entries.has(name)) entries.set(name, "");
   }
 
+  // The draft has the entries of all subjects, and an address only those of one.
+  const linked = kept.isDraft && !hasUnsavedDraft() ? "" : String(entries);
   for (const link of document.querySelectorAll("a")) {
     const leadsToSection = link.hash !== "" && !link.hash.includes("=");
-    if (link.origin === location.origin && FORM_PAGES.test(link.pathname) && !leadsToSection) link.hash = String(entries);
+    if (link.origin === location.origin && FORM_PAGES.test(link.pathname) && !leadsToSection) link.hash = linked;
   }
-  try {
-    history.replaceState(history.state, "", `#${entries}`);
-  } catch {
-    // A browser may limit how often the address changes. The next change writes it.
-  }
+  // A teacher who only reads the page may pass its address on, which must not give the draft away.
+  if (target !== form || hasQuestionInAddress()) saveAddress(String(entries));
 }
 
 /** Returns the rules for jobs that the teacher has set. The others come from the question, or have their defaults. */
@@ -156,17 +164,20 @@ async function saveBank(format) {
   bankStatus.ariaBusy = null;
 }
 
-showSubject();
-fillFromAddress();
+form.addEventListener("input", showSubject);
+form.addEventListener("input", writeAddresses);
+open(hasQuestionInAddress() ? fillFromAddress() : undefined);
+addEventListener("hashchange", () => {
+  if (hasQuestionInAddress()) open(fillFromAddress());
+  else kept.markEntry();
+});
 if (isBankForm) {
   const { dataset } = part(tool, "[data-testid=homework-status]", HTMLElement);
   Object.assign(dataset, { busy: dataset.busyForBank, failed: dataset.failedForBank });
+} else {
+  keepInTab(part(form, "[name=students]", HTMLTextAreaElement), "homework.students");
 }
 jobTable.addEventListener("paste", clearRulesOnPaste);
-form.addEventListener("change", showSubject);
-form.addEventListener("change", writeAddresses);
-// Going back to the page may restore another subject after this script has run.
-addEventListener("pageshow", showSubject);
 serve(tool, async (fields) => {
   const [table, students, title] = [MODEL_FIELDS[subject.value], "students", "title"].map((name) => fields.get(name));
   const [sheets, seed] = ["sheets", "seed"].map((name) => Number(fields.get(name)));

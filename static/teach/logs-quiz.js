@@ -1,4 +1,5 @@
 // The form of "Type your logs" in which a student gives their own answers.
+import { keepAnswers } from "./fields.js";
 import { nodeId, nodeName } from "./logs-fields.js";
 import { element, question } from "./question.js";
 import { part } from "./tool.js";
@@ -7,17 +8,17 @@ export const quizForm = part(question, ".quiz", HTMLFormElement);
 const nodes = part(quizForm, ".nodes", HTMLElement);
 const safeField = part(quizForm, "[name=safe]", HTMLInputElement);
 const mistakeList = part(quizForm, ".mistakes", HTMLElement);
+const fillAnswers = keepAnswers(quizForm, "logs.practice");
 
-/** Empties the form, for a question with `nodeCount` nodes. */
-export function resetQuiz(/** @type {number} */ nodeCount) {
-  quizForm.reset();
-  safeField.disabled = false;
+/** Prepares the form for a question on `logs`, with the last answers to it. */
+export function resetQuiz(/** @type {string[]} */ logs) {
   nodes.replaceChildren();
-  for (let node = 0; node < nodeCount; node += 1) {
-    const box = element("input", { type: "checkbox" });
+  for (const node of logs.keys()) {
+    const box = element("input", { type: "checkbox", name: "electable", value: nodeId(node) });
     box.dataset.testid = `logs-electable-${nodeId(node)}`;
     nodes.append(element("label", {}, box, nodeName(node)));
   }
+  fillAnswers(JSON.stringify(logs));
   showMistakes([]);
 }
 

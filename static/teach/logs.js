@@ -1,32 +1,24 @@
 // The page "Type your logs". The address holds what is shown: `#logs=1+1+2&logs=…`, with `&names=S1&names=…` if the nodes have
 // names and `&quiz=1` while the answers are hidden, or `#practice=SEED`.
+import { flushAddress, saveAddress } from "./address.js";
 import { hideAnswers, playgroundAddress, showReport } from "./logs-cards.js";
 import { givenNames, markField, setLogs, setNames, typedLogs, watchFields } from "./logs-fields.js";
 import { showPasted, watchPasted } from "./logs-pasted.js";
 import { attempt, quizForm, resetQuiz, showMistakes } from "./logs-quiz.js";
-import { followAddress, goTo, hasTypingPaused, homeworkAddress, latestAnswer, nextSeed, practiceSeed, question, saveAddress, setMode, setVerdict, words } from "./question.js";
+import { goTo, hasTypingPaused, homeworkAddress, keepQuestion, latestAnswer, nextSeed, practiceSeed, question, setMode, setVerdict, words } from "./question.js";
 import { part } from "./tool.js";
 
 const link = (/** @type {string} */ name) => part(question, `[data-testid=logs-${name}]`, HTMLAnchorElement);
 const DEFAULT_LOGS = new URLSearchParams(link("default").hash.slice(1)).getAll("logs");
+const kept = keepQuestion(["logs", "names"], show);
 
 /** @type {"answers" | "quiz" | "practice"} */
 let mode = "answers";
 let seed = 1;
-/** The logs to which "Back to my logs" returns. */
-let ownLogs = { logs: DEFAULT_LOGS, names: /** @type {string[]} */ ([]) };
 let pastedText = "";
 
 const typed = () => ({ logs: typedLogs(), names: givenNames() });
-
-/**
- * @param {{logs: string[], names: string[]}} nodes
- * @param {boolean} isQuiz
- */
-function addressOf({ logs, names }, isQuiz = false) {
-  const fields = [...logs.map((log) => ["logs", log]), ...names.map((name) => ["names", name])];
-  return isQuiz ? [...fields, ["quiz", "1"]] : fields;
-}
+const typedFields = () => [...typedLogs().map((log) => ["logs", log]), ...givenNames().map((name) => ["names", name])];
 
 /** @param {string | null} fragment which is null if the logs cannot be opened */
 function linkSandbox(fragment) {
@@ -55,9 +47,8 @@ async function currentReport() {
 
 async function showLogs(isTyping = false) {
   const logs = typedLogs();
-  if (mode !== "practice") ownLogs = typed();
   setMode(mode);
-  if (mode !== "answers") resetQuiz(logs.length);
+  if (mode !== "answers") resetQuiz(logs);
   // An empty line would not count as a node.
   link("homework").href = homeworkAddress({ subject: "logs", logs: logs.map((log) => log.trim() || "-").join("\n") });
 
@@ -106,10 +97,15 @@ async function show(given) {
   await showLogs();
 }
 
-function onEdit() {
-  // Edited logs are no longer the question of a seed.
-  if (mode === "practice") mode = "quiz";
-  saveAddress(addressOf(typed(), mode === "quiz"));
+function onEdit(isPasted = false) {
+  const wasPractice = mode === "practice";
+  if (wasPractice) {
+    // Edited logs are no longer the question of a seed.
+    mode = "quiz";
+    saveAddress("quiz=1");
+    flushAddress();
+  }
+  kept.edit(typedFields(), isPasted || wasPractice);
   void showLogs(true);
 }
 
@@ -125,13 +121,13 @@ async function paste(text, nodes) {
   pastedText = text;
   setLogs(pasted.logs, pasted.names);
   showPasted(pasted, nodes !== undefined);
-  onEdit();
+  onEdit(nodes === undefined);
 }
 
 const destinations = {
-  quiz: () => addressOf(typed(), true),
-  reveal: () => addressOf(typed()),
-  back: () => addressOf(ownLogs),
+  quiz: () => [...new URLSearchParams(kept.latest() || typedFields()), ["quiz", "1"]],
+  reveal: () => (mode === "practice" ? typedFields() : kept.latest() || typedFields()),
+  back: kept.latest,
   practise: () => ({ practice: String(seed) }),
   next: () => ({ practice: String(nextSeed(seed)) }),
 };
@@ -142,8 +138,8 @@ quizForm.addEventListener("submit", (event) => {
   event.preventDefault();
   void check();
 });
-watchFields(onEdit, paste);
+watchFields(() => onEdit(), paste);
 watchPasted((nodes) => paste(pastedText, nodes));
 setLogs([]);
 setMode(mode);
-followAddress(["logs", "practice"], show);
+kept.start();

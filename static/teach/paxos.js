@@ -1,6 +1,7 @@
 // The page "Type a Paxos run". The address holds what is shown: `#paxos=TEXT` or `#practice=SEED`.
+import { keepAnswers } from "./fields.js";
 import { drawSteps } from "./paxos-steps.js";
-import { element, followAddress, goTo, homeworkAddress, latestAnswer, nextSeed, practiceSeed, question, saveAddress, setMode, setVerdict, words } from "./question.js";
+import { element, goTo, homeworkAddress, keepQuestion, latestAnswer, nextSeed, practiceSeed, question, setMode, setVerdict, words } from "./question.js";
 import { part, showNotes } from "./tool.js";
 
 /** Most half-typed lines are errors, so the answer waits for a pause. */
@@ -9,11 +10,12 @@ const FIELD_ROWS_MAX = 16;
 
 const run = part(question, "textarea", HTMLTextAreaElement);
 const practice = part(question, ".practice", HTMLFormElement);
+const kept = keepQuestion(["paxos"], show);
+const fillAnswers = keepAnswers(practice, "paxos.practice");
 let seed = 1;
 let typingTimer = 0;
 
 const link = (/** @type {string} */ name) => part(question, `[data-testid=paxos-${name}]`, HTMLAnchorElement);
-const typedAddress = () => ({ paxos: run.value });
 const listItems = (/** @type {string[]} */ lines) => lines.map((line) => element("li", {}, line));
 
 function fitField() {
@@ -47,6 +49,7 @@ async function showQuestion() {
     field.dataset.testid = `paxos-entry-${index}`;
     part(practice, `[data-about~=${about}]`, HTMLElement).append(element("label", {}, label, field));
   }
+  fillAnswers(String(seed));
   practice.inert = false;
   link("solution").href = `paxos.html#${new URLSearchParams({ paxos: drawn.run })}`;
   setVerdict(words("question", seed));
@@ -78,14 +81,14 @@ function show(given) {
   }
 
   setMode("answers");
-  run.value = given.get("paxos") ?? run.value;
+  run.value = given.get("paxos") ?? run.defaultValue;
   fitField();
   return showTyped();
 }
 
 run.addEventListener("input", () => {
   fitField();
-  saveAddress(typedAddress());
+  kept.edit({ paxos: run.value });
   clearTimeout(typingTimer);
   typingTimer = window.setTimeout(showTyped, TYPING_PAUSE_MS);
 });
@@ -93,8 +96,8 @@ practice.addEventListener("submit", (event) => {
   event.preventDefault();
   void check();
 });
-const destinations = { practise: () => ({ practice: String(seed) }), next: () => ({ practice: String(nextSeed(seed)) }), back: typedAddress };
+const destinations = { practise: () => ({ practice: String(seed) }), next: () => ({ practice: String(nextSeed(seed)) }), back: kept.latest };
 for (const [name, address] of Object.entries(destinations)) {
   part(question, `[data-testid=paxos-${name}]`, HTMLElement).addEventListener("click", () => goTo(address()));
 }
-followAddress(["paxos", "practice"], show);
+kept.start();

@@ -1,6 +1,6 @@
 // Practice with periodic tasks: the student fills in the Gantt chart slot by slot, and gets the reason for the first wrong slot.
+import { KeptAnswers, storageNotice } from "./kept.js";
 import { button, element, policyMenu, practiceKey, replaceView, words } from "./periodic-parts.js";
-import { lastTable } from "./periodic-table.js";
 import { built } from "./tool.js";
 
 /** @typedef {import("./periodic-types.js").Page} Page */
@@ -10,6 +10,11 @@ import { built } from "./tool.js";
 const SEED_MAX = 2 ** 32 - 1;
 /** The entry of a slot in which no task runs. The tasks are numbered from 1. */
 const IDLE = 0;
+
+/** @type {AnswerForm | undefined} */
+let shownForm;
+/** The charts, each with the entries of its slots between commas. */
+const keptCharts = new KeptAnswers("periodic.practice", (chart) => shownForm?.showChart(chart));
 
 /**
  * Shows the question with the number `seed`.
@@ -34,6 +39,8 @@ export async function showPractice(page, policy, seed) {
   );
 
   const form = new AnswerForm(page, question);
+  shownForm = form;
+  form.showChart(keptCharts.open(`${policy} ${seed}`) ?? "");
   const until = String(form.answer.length);
   const actions = element(
     "div",
@@ -41,15 +48,14 @@ export async function showPractice(page, policy, seed) {
     button(page, "check", () => form.check(), "plain main"),
     button(page, "next", () => page.showPractice(policy, (seed % SEED_MAX) + 1)),
     button(page, "solution", () => page.showTable({ rows: question.rows, policy, until, isSolution: true }), "plain"),
+    button(page, "restore", () => page.resumeTable()),
   );
-  const typed = lastTable;
-  if (typed) actions.append(button(page, "restore", () => page.showTable(typed)));
 
   const task = element("p", {}, element("strong", {}, words(page, policy)), ` · ${words(page, "task")}`);
   replaceView(
     page,
     element("div", { class: "jobs-given" }, element("h2", {}, words(page, "practiceTitle")), table, rules),
-    element("div", { class: "jobs-found practice" }, task, form.slots, form.pad(), actions, form.verdict),
+    element("div", { class: "jobs-found practice" }, storageNotice, task, form.slots, form.pad(), actions, form.verdict),
   );
 }
 
@@ -84,7 +90,14 @@ class AnswerForm {
       this.slots.append(option);
     }
     this.slots.addEventListener("keydown", (event) => this.press(event));
-    this.moveTo(0);
+  }
+
+  /** Shows a stored chart, with the cursor on its first blank slot. */
+  showChart(/** @type {string} */ chart) {
+    const entries = chart.split(",").map((entry) => Number.parseInt(entry));
+    this.answer = this.answer.map((_, slot) => (entries[slot] in this.names ? entries[slot] : null));
+    this.forgetCheck();
+    this.moveTo(this.answer.indexOf(null));
   }
 
   /** Returns a button for each entry. */
@@ -113,6 +126,7 @@ class AnswerForm {
 
   fill(/** @type {number} */ entry) {
     this.answer[this.cursor] = entry;
+    keptCharts.edit(this.answer.join());
     this.forgetCheck();
     this.moveTo(this.cursor + 1);
   }
@@ -121,6 +135,7 @@ class AnswerForm {
   erase() {
     const slot = this.answer[this.cursor] === null ? Math.max(this.cursor - 1, 0) : this.cursor;
     this.answer[slot] = null;
+    keptCharts.edit(this.answer.join());
     this.forgetCheck();
     this.moveTo(slot);
   }

@@ -1,4 +1,6 @@
 // The table of periodic tasks, with its chart on top and the analysis beside it.
+import { storageNotice } from "./kept.js";
+import { keptTable, parseTable, tableText } from "./periodic-draft.js";
 import { Grid, PRIORITY } from "./periodic-grid.js";
 import { COLUMNS, POLICIES, button, element, policyMenu, replaceView, words } from "./periodic-parts.js";
 import { showPasted } from "./periodic-pasted.js";
@@ -8,9 +10,6 @@ import { built } from "./tool.js";
 /** @typedef {import("./answer-types.js").Policy} Policy */
 /** @typedef {import("./periodic-types.js").Table} Table */
 
-/** @type {Table | undefined} The last table of the user's own, which the solution of a question does not displace. */
-export let lastTable;
-
 /**
  * Shows `table`, which is edited in place. A `text` is pasted into it.
  * @param {Page} page
@@ -19,7 +18,6 @@ export let lastTable;
  */
 export async function showTable(page, table, text) {
   if (!page.isShown()) return;
-  if (!table.isSolution) lastTable = table;
   const view = new TableView(page, table);
   await (text === undefined ? view.answer() : view.paste(0, 0, text));
 }
@@ -60,6 +58,14 @@ class TableView {
       button(page, "watch", () => page.request("watch")),
     ];
 
+    keptTable.view = {
+      show: (text) => page.showTable(parseTable(text) ?? table),
+      focus: () => page.host.parentElement?.focus(),
+      isShown: () => page.isShown() && !table.isSolution,
+    };
+    keptTable.button.className = "link";
+    keptTable.refresh();
+
     this.showPasted();
     replaceView(page, this.overview(), this.pasted, this.given(), element("div", { class: "jobs-found periodic-working" }, this.working, this.jobs));
     const observer = new ResizeObserver(() => {
@@ -88,14 +94,16 @@ class TableView {
     const { page, table } = this;
     this.until.addEventListener("input", () => {
       table.until = this.until.value;
+      this.keep();
       this.update();
     });
     const clear = () => {
+      const hadRows = table.rows.length > 0;
       table.rows.length = 0;
       table.pasted = undefined;
       this.showPasted();
       this.grid.focus(0, 0);
-      this.change();
+      this.change(hadRows);
     };
 
     const until = element("label", { class: "jobs-rule" }, element("span", {}, words(page, "until")), this.until, this.untilFault);
@@ -104,8 +112,9 @@ class TableView {
     return element(
       "div",
       { class: "jobs-given" },
+      storageNotice,
       this.grid.element,
-      element("p", { class: "jobs-hint" }, this.hint, button(page, "clear", clear, "link")),
+      element("p", { class: "jobs-hint" }, this.hint, button(page, "clear", clear, "link"), keptTable.button),
       element("div", { class: "jobs-rules" }, until),
       element("div", { class: "jobs-files" }, share, ...this.runButtons, practise, this.homework),
     );
@@ -114,15 +123,30 @@ class TableView {
   choose(/** @type {Policy} */ policy) {
     this.table.policy = policy;
     this.table.isPolicyAsked = false;
+    this.keepIfOwn();
     this.update();
   }
 
-  /** Answers an edit of the rows. */
-  change() {
-    lastTable = this.table;
+  /** Stores and answers an edit of the rows. If it `replaces` them, the last table stays as an earlier version. */
+  change(replaces = false) {
     this.table.isExample = false;
     this.grid.refresh();
+    this.keep(replaces);
     this.update();
+  }
+
+  /** Makes the table the draft. */
+  keep(replaces = false) {
+    const { page, table } = this;
+    if (!page.isShown()) return;
+    const wasSolution = Boolean(table.isSolution);
+    table.isSolution = false;
+    keptTable.edit(tableText(table), replaces || wasSolution);
+  }
+
+  /** Stores a change of the draft's table. Another table becomes the user's own only by typing. */
+  keepIfOwn() {
+    if (keptTable.isDraft && !this.table.isSolution) this.keep();
   }
 
   /**
@@ -150,6 +174,7 @@ class TableView {
       const filled = await page.ask("periodic/paste", { text, rows: table.rows, ...options });
       // The answer would erase what was typed while the program loaded.
       if (JSON.stringify(table.rows) !== rows) return await this.fill(text, options);
+      const replaces = "target" in options && table.rows.length > 0;
       table.rows.splice(0, Infinity, ...filled.rows);
       if (filled.pasted) table.pasted = { text, tasks: filled.pasted[0], links: filled.pasted[1] };
 
@@ -162,7 +187,7 @@ class TableView {
       if (filled.pasted && !table.isPolicyAsked && ["rm", "fp"].includes(table.policy)) table.policy = hasPriorities ? "fp" : "rm";
       this.showPasted();
       if (filled.hasOverflowed) this.warning.append(element("p", {}, words(page, "overflow")));
-      this.change();
+      this.change(replaces);
     } catch {
       this.showReport(undefined, "failed");
     }
@@ -179,6 +204,7 @@ class TableView {
       correct: (correction) => pasted && this.fill(pasted.text, { earlier: [pasted.tasks.grid, pasted.links], ...correction }),
       accept: () => {
         table.pasted = undefined;
+        this.keepIfOwn();
         this.showPasted();
         this.update();
         page.host.parentElement?.focus();

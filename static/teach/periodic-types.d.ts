@@ -4,7 +4,7 @@ import type { PastedTasks, Plan, Policy, RowLinks } from "./answer-types.js";
 /** The cells of a task: name, period, execution time, deadline, offset, blocking time and priority. */
 export type Row = string[];
 
-/** A table as it was typed. */
+/** A table as it was typed. Drafts store it as JSON, so `parseTable` must go on reading each released form of it. */
 export interface Table {
   rows: Row[];
   policy: Policy;
@@ -35,5 +35,7 @@ export interface Page {
   /** Makes a call of the small program for exam questions, in the page's language. */
   ask(call: string, options: object): Promise<any>;
   showTable(table: Table): Promise<void>;
+  /** Shows the last table that was no solution, or else the draft. */
+  resumeTable(): Promise<void>;
   showPractice(policy: Policy, seed: number): Promise<void>;
 }

@@ -1,8 +1,9 @@
 // The playground's periodic tasks: reads the address, and shows the table or a question for practice.
 // web/src/modes/jobs/view/periodic.rs loads this script on first use, and runs the simulator for it.
+import { keptTable, parseTable, tableText } from "./periodic-draft.js";
 import { POLICIES, TASKS_MAX, blankRow, practiceKey } from "./periodic-parts.js";
 import { showPractice } from "./periodic-practice.js";
-import { lastTable, showTable } from "./periodic-table.js";
+import { showTable } from "./periodic-table.js";
 import { askQuestion } from "./tool.js";
 
 /** @typedef {import("./periodic-types.js").Page} Page */
@@ -21,13 +22,14 @@ let viewCount = 0;
 
 /**
  * Shows what an address asks for: `periodic=T1,5,2;T2,7,2&policy=dm&until=40`, `practice=rm&seed=2`, `periodic&paste=TEXT`,
- * or `periodic&resume` for the last table.
+ * `periodic` for the draft, or `periodic&resume` for the last table.
  * @param {Element} host
  * @param {[address: string, lang: "en" | "zh", requests: Requests]} options
  */
 export async function open(host, [address, lang, requests]) {
   const page = newPage(host, lang, requests);
   await (styled ??= loadStyleSheet());
+  if (!page.isShown()) return;
 
   const given = new URLSearchParams(address);
   // These two come from the table of jobs, whose focused control is gone.
@@ -41,12 +43,36 @@ export async function open(host, [address, lang, requests]) {
 
   const policy = POLICIES.find((key) => key === given.get("policy")) ?? "rm";
   const pasted = given.get("paste");
-  if (pasted !== null) return showTable(page, { rows: [], policy, until: "" }, pasted);
+  if (pasted !== null) {
+    const blank = tableText({ rows: [], policy, until: "" });
+    // The text may have been pasted before a reload.
+    const text = keptTable.open(blank);
+    return showTable(page, tableOrExample(text), text === blank ? pasted : undefined);
+  }
+  if (given.has("resume")) return showTable(page, tableOrExample(keptTable.open(keptTable.latest())));
+  if (address === "periodic") return showTable(page, tableOrExample(keptTable.open()));
 
   // The cells are split before they are decoded, because a cell may have a comma.
   const cells = /^periodic=([^&]*)/.exec(address)?.[1] ?? EXAMPLE;
   const until = (given.get("until") ?? "").slice(0, CELL_LENGTH_MAX);
-  return showTable(page, given.has("resume") && lastTable ? lastTable : { rows: readRows(cells), policy, until, isExample: cells === EXAMPLE });
+  const linked = tableText({ rows: readRows(cells), policy, until, isExample: cells === EXAMPLE });
+  return showTable(page, tableOrExample(keptTable.open(linked)));
+}
+
+/**
+ * @param {string | undefined} text A stored table.
+ * @returns {Table}
+ */
+function tableOrExample(text) {
+  return parseTable(text) ?? { rows: readRows(EXAMPLE), policy: "rm", until: "", isExample: true };
+}
+
+/** Goes from a practice to the last table. */
+async function resumeTable(/** @type {Page} */ page) {
+  // The playground first gives the table its entry in the history.
+  page.request("address", "periodic&resume");
+  await new Promise((resolve) => setTimeout(resolve));
+  if (page.isShown()) await showTable(page, tableOrExample(keptTable.open(keptTable.latest())));
 }
 
 /**
@@ -70,6 +96,7 @@ function newPage(host, lang, requests) {
     run: (plan) => (isShown() ? JSON.parse(requests("run", JSON.stringify(plan))) : []),
     ask: (call, options) => askQuestion(call, { ...options, lang }),
     showTable: (table) => showTable(newPage(host, lang, requests), table),
+    resumeTable: () => resumeTable(newPage(host, lang, requests)),
     showPractice: (policy, seed) => showPractice(newPage(host, lang, requests), policy, seed),
   };
 }

@@ -1,11 +1,11 @@
-// What the students' pages share: answers that are never stale, the question in the address, the headline and "Copy link".
+// What the students' pages share: answers that are never stale, the question in its draft and the address, the headline and "Copy link".
 // A page has a `.question` with a `.verdict`. Its words are in its HTML, and those of an answer come from the program.
+import { addressFields, flushAddress, saveAddress, sharedAddress } from "./address.js";
+import { KeptForm, storageNotice } from "./kept.js";
 import { ProgramError, askQuestion, lang, part } from "./tool.js";
 
 const SEED_MAX = 2 ** 32 - 1;
 const NOTE_MS = 4000;
-/** Safari refuses more than 100 changes of the address in 10 seconds. */
-const ADDRESS_PAUSE_MS = 250;
 const TYPING_PAUSE_MS = 120;
 const WORDS = {
   en: {
@@ -23,9 +23,6 @@ const note = element("p", { className: "toast", ariaLive: "polite" });
 let latestRequest = 0;
 /** @type {Promise<unknown>} */
 let running = Promise.resolve();
-/** @type {string | undefined} */
-let unsavedAddress;
-let addressTimer = 0;
 let noteTimer = 0;
 let showAgain = () => {};
 
@@ -114,43 +111,68 @@ export async function hasTypingPaused() {
 }
 
 /**
- * Calls `show` with the address's fragment, now and whenever it changes. A fragment without any of `keys` is a link to a heading,
- * and must not discard what the student has typed.
- * @param {string[]} keys
- * @param {(given: URLSearchParams) => unknown} show
+ * Keeps the student's question in a draft and in the address. Both have its fields in the form of a query.
+ * @param {string[]} keys The fields of a question. The first names the draft.
+ * @param {(fields: URLSearchParams) => unknown} show Shows a question or a practice. Without fields, it shows the example.
  */
-export function followAddress(keys, show) {
-  const fragment = () => new URLSearchParams(location.hash.slice(1));
+export function keepQuestion(keys, show) {
+  const isPractice = () => addressFields().has("practice");
+  const isQuiz = () => addressFields().has("quiz");
+  const withQuiz = (text = "") => new URLSearchParams(isQuiz() ? `${text}&quiz=1` : text);
+  const showQuestion = (/** @type {string | undefined} */ text) => {
+    const fields = withQuiz(text);
+    if (text !== undefined) saveAddress(String(fields));
+    show(fields);
+  };
+
+  const kept = new KeptForm(keys[0], { show: showQuestion, focus: () => verdict.focus(), isShown: () => !isPractice() });
+  kept.button.className = "quiet";
+  part(question, ".actions", HTMLElement).prepend(kept.button);
+
   showAgain = () => {
     flushAddress();
-    show(fragment());
-  };
-  addEventListener("hashchange", ({ oldURL }) => {
-    if (location.hash && !keys.some((key) => fragment().has(key))) {
-      // The browser has scrolled to the heading, and the address can hold the question again.
-      history.replaceState(null, "", oldURL);
+    if (isPractice()) {
+      kept.refresh();
+      show(addressFields());
       return;
     }
-    unsavedAddress = undefined;
-    show(fragment());
+    const given = new URLSearchParams([...addressFields()].filter(([key]) => keys.includes(key)));
+    showQuestion(kept.open(given.has(keys[0]) ? String(given) : undefined));
+  };
+  addEventListener("hashchange", ({ oldURL }) => {
+    const isHeading = location.hash !== "" && !isPractice() && !isQuiz() && !addressFields().has(keys[0]);
+    if (!isHeading) return showAgain();
+    // The browser has scrolled to the heading, and the address can hold the question again.
+    history.replaceState(null, "", oldURL);
+    kept.markEntry();
   });
-  question.hidden = false;
-  show(fragment());
-}
 
-/**
- * Keeps what was typed in the address, without a new entry in the browser's history.
- * @param {string[][] | Record<string, string>} fields
- */
-export function saveAddress(fields) {
-  unsavedAddress = `#${new URLSearchParams(fields)}`;
-  clearTimeout(addressTimer);
-  addressTimer = window.setTimeout(flushAddress, ADDRESS_PAUSE_MS);
+  return {
+    /** Shows what the address asks for. */
+    start() {
+      question.hidden = false;
+      showAgain();
+    },
+
+    /**
+     * Stores what was typed.
+     * @param {string[][] | Record<string, string>} fields
+     * @param {boolean} replaces Whether it is another question, so that the last one stays as an earlier version.
+     */
+    edit(fields, replaces = false) {
+      const text = String(new URLSearchParams(fields));
+      kept.edit(text, replaces);
+      saveAddress(String(withQuiz(text)));
+    },
+
+    /** Returns the fields of the question that was last shown, or else of the draft. The example has none. */
+    latest: () => kept.latest() ?? "",
+  };
 }
 
 /**
  * Goes to another question, from which the browser's Back button returns.
- * @param {string[][] | Record<string, string>} fields
+ * @param {string | string[][] | Record<string, string>} fields
  */
 export function goTo(fields) {
   flushAddress();
@@ -180,11 +202,6 @@ export function showNote(/** @type {string} */ text) {
   noteTimer = window.setTimeout(() => note.replaceChildren(), NOTE_MS);
 }
 
-function flushAddress() {
-  if (unsavedAddress) history.replaceState(null, "", unsavedAddress);
-  unsavedAddress = undefined;
-}
-
 /** @param {unknown} error */
 function showError(error) {
   if (!(error instanceof ProgramError)) {
@@ -197,19 +214,18 @@ function showError(error) {
 
 async function copyLink() {
   try {
-    await navigator.clipboard.writeText(location.href);
+    await navigator.clipboard.writeText(sharedAddress());
     showNote(WORDS.copied);
   } catch {
     showNote(WORDS.notCopied);
   }
 }
 
+question.before(storageNotice);
 question.append(note);
 verdict.tabIndex = -1;
 addEventListener("click", ({ target }) => {
   if (!(target instanceof Element)) return;
-  // A link may leave the page, and Back must return to what was typed.
-  flushAddress();
   if (target.closest(".copy")) void copyLink();
   const translation = target.closest("a[data-lang]");
   if (translation instanceof HTMLAnchorElement) translation.hash = location.hash;

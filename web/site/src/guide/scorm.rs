@@ -59,7 +59,7 @@ pub fn form(lang: Lang) -> Result<String> {
     ];
 
     Ok(format!(
-        "<div><link rel=\"stylesheet\" href=\"[[root]]scorm/form.css\"><form class=\"scorm\" hidden>{}\
+        "<div><link rel=\"stylesheet\" href=\"[[root]]scorm/form.css\"><form class=\"scorm\" autocomplete=\"off\" hidden>{}\
          <button data-testid=\"scorm-save\">{}</button><p role=\"status\" data-testid=\"scorm-status\"></p></form>\
          <noscript><p>{}</p></noscript><script type=\"module\" src=\"[[root]]scorm/form.js\"></script></div>",
         fields.concat(),
