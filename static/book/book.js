@@ -100,14 +100,15 @@
 
   // Guesses and codes are kept in this browser. The contents mark the lessons whose exercise is solved, and so does the list of briefs.
   const KEPT = "switchyard.learn";
-  const kept = (() => {
+  const readKept = () => {
     try {
       const value = JSON.parse(store.get(KEPT) || "{}");
       return value && typeof value === "object" ? value : {};
     } catch {
       return {};
     }
-  })();
+  };
+  const kept = readKept();
   const tick = () => {
     const nav = one(".contents");
     for (const link of all(".learn .contents a, a[data-brief]")) {
@@ -117,7 +118,8 @@
   };
   const keep = (key, value) => {
     kept[key] = value;
-    store.set(KEPT, JSON.stringify(kept));
+    // A lesson in another tab may have added its own since this page was opened.
+    store.set(KEPT, JSON.stringify({ ...kept, ...readKept(), [key]: value }));
   };
 
   // The address of a section that has moved leads on to its new lesson.
