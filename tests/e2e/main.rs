@@ -38,6 +38,7 @@ mod views;
 mod sharing;
 mod resilience;
 mod saving;
+mod forms;
 mod export;
 mod builder;
 mod settings;

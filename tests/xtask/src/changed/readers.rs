@@ -104,6 +104,7 @@ pub const EXTRA_READERS: &[Row] = &[
         &["tests/e2e/quickjs.rs"],
     ),
     (&["web/programs/engine/quickjs"], &["tests/xtask", BROWSER_TESTS]),
+    (&["web/drafts/cases.json"], &["tests/e2e/forms.rs"]),
     (&["static/editor"], &["tests/xtask", BROWSER_TESTS]),
     (&["static/own-raft"], &["core/checkers/laboratory"]),
     (&["static/homework"], &["core/course/questions"]),
