@@ -6,7 +6,6 @@ use crate::shell::host_messages;
 use crate::shell::playback_bar::paint_playhead;
 use crate::stage::focus::focus_part_soon;
 use crate::state::Command;
-use crate::state::storage::Write;
 use crate::{browser, page_url};
 use gloo_timers::callback::Timeout;
 use switchyard_view::theme::Theme;
@@ -51,7 +50,7 @@ impl App {
             Effect::StopTimer(timer) => self.timers.retain(|(other, _)| *other != timer),
 
             Effect::Store(write) => {
-                if let Some(rest) = store(write) {
+                if let Some(rest) = browser::store_entries(write) {
                     return self.handle(cx, Event::NotStored(rest));
                 }
             }
@@ -145,17 +144,4 @@ impl App {
             };
         }
     }
-}
-
-/// Writes the entries of `write` until the browser refuses one, and returns the rest.
-fn store(mut write: Write) -> Option<Write> {
-    while let Some((key, value)) = write.entries.first() {
-        match value {
-            Some(value) if !browser::try_store(key, value) => return Some(write),
-            Some(_) => {}
-            None => browser::remove_stored(key),
-        }
-        write.entries.remove(0);
-    }
-    None
 }

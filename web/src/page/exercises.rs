@@ -1,13 +1,13 @@
 //! The exercise that a run is for: finding it, restarting it, and grading the user's inputs.
 
 use super::Common;
-use super::opening::STUDENT_ID_KEY;
 use crate::state::exercise::ActiveExercise;
 use std::mem::discriminant;
 use std::rc::Rc;
 use switchyard_api::clock::Time;
 use switchyard_api::exercise::Assignment;
 use switchyard_api::scenario::{Input, Step};
+use switchyard_drafts::student::STUDENT_ID_KEY;
 use switchyard_view::text::Text;
 
 impl Common {

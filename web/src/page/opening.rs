@@ -11,16 +11,12 @@ use crate::state::share::{self, LinkParams};
 use crate::state::{Command, Dialog, Ui};
 use std::rc::Rc;
 use switchyard_api::link;
+use switchyard_drafts::student::{clean_student_id, student_id};
 use switchyard_navigation::BUILD_FRAGMENT;
 use switchyard_view::library;
 use switchyard_view::own_raft::RaftAddress;
 use switchyard_view::player::Player;
 use switchyard_view::text::Text;
-
-/// Browser storage key for the student ID that the user typed.
-pub(super) const STUDENT_ID_KEY: &str = "student";
-/// The maximum length of a student's ID, in characters, as in completion codes.
-const STUDENT_ID_CHARS_MAX: usize = 100;
 
 /// Returns a player for the scenario with which the playground opens.
 pub(super) fn opening_player() -> Player {
@@ -118,13 +114,8 @@ impl Page {
 impl Common {
     /// Reads the student's ID from the address, or from the storage if the student has typed it.
     pub(super) fn read_student(&mut self) {
-        let id = match self.address.parameter("student") {
-            Some(id) if id.is_empty() => {
-                self.ui.storage.get(STUDENT_ID_KEY).map(|id| id.to_string())
-            }
-            id => id,
-        };
-        self.adopt_student(&id.unwrap_or_default());
+        let id = student_id(self.address.parameter("student").as_deref(), &self.ui.storage);
+        self.adopt_student(&id);
 
         let asks_for_id = self.address.prompts_for_student_id();
         if self.ui.asks_for_student_id != asks_for_id {
@@ -134,8 +125,7 @@ impl Common {
 
     /// Makes `id` the ID of the page's student.
     pub(super) fn adopt_student(&mut self, id: &str) {
-        let id: String =
-            id.trim().chars().filter(|ch| !ch.is_control()).take(STUDENT_ID_CHARS_MAX).collect();
+        let id = clean_student_id(id);
         let is_lasting = self.address.in_query("student").is_some();
         let lasting_id = if is_lasting { id.clone() } else { String::new() };
         if (&id, &lasting_id) != (&self.ui.student, &self.ui.lasting_student) {

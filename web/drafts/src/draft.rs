@@ -147,6 +147,13 @@ impl Draft {
         self.others.iter().any(|version| *version.text != *shown)
     }
 
+    /// Returns the text that takes the place of `shown`, which was once this draft's text. That is
+    /// the present text, unless `shown` was displaced rather than typed over.
+    pub fn successor_of(&self, shown: Rc<str>) -> Rc<str> {
+        let was_displaced = self.others.iter().any(|version| version.text == shown);
+        self.text.clone().filter(|_| !was_displaced).unwrap_or(shown)
+    }
+
     /// Returns whether the browser has refused the last edit, which then lasts only in this tab.
     pub fn is_unsaved(&self) -> bool {
         self.is_unsaved
