@@ -34,7 +34,7 @@ export async function send(files, folder) {
 
 /** Opens the files that were sent, by the program's own file picker, as soon as that is there. */
 export async function receive() {
-  history.replaceState(null, "", location.pathname + location.hash);
+  history.replaceState(history.state, "", location.pathname + location.hash);
   /** @type {File[] | undefined} */
   const files = await transact((store) => {
     const request = store.get(0);

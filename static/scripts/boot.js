@@ -23,6 +23,24 @@
   } catch (_) {
     // A page without storage has the system's theme and speaks English.
   }
+  // The address that the program wrote last, which the browser may have missed; see web/src/page_url.rs.
+  const nameEntry = () => typeof history.state === "string" || history.replaceState(String(Math.random()), "");
+  const restoreAddress = () => {
+    const last = /^([^#]+)#(.*)$/.exec(sessionStorage.getItem("switchyard.address"));
+    // Chromium drops the ID of an entry whose address is written while it reloads.
+    const hasLostId = history.state === null && performance.getEntriesByType("navigation")[0].type === "reload";
+    if (!last || !(hasLostId || history.state === last[1])) return;
+    history.replaceState(last[1], "", location.href.split("#")[0] + (last[2] && `#${last[2]}`));
+  };
+  if (!root.hasAttribute("data-embed")) {
+    try {
+      restoreAddress();
+    } catch (_) {
+      // Without storage, the address is all that there is.
+    }
+    nameEntry();
+    addEventListener("hashchange", nameEntry);
+  }
   const words = root.lang.startsWith("zh")
     ? "Switchyard 无法启动：浏览器没有加载它的程序（WebAssembly 可能被禁用，或网络中断）。"
     : "Switchyard could not start: the browser did not load its program. WebAssembly may be switched off here, or the network is down.";

@@ -149,10 +149,6 @@ impl Component for App {
             Msg::Tick(ms) => Event::Tick { ms, panel_pause_ms: self.panel_pause_ms },
             Msg::HashChanged => {
                 let address = page_url::current();
-                if !address.is_embedded() {
-                    // The entry needs its ID before a write that the browser may ignore.
-                    page_url::entry_id();
-                }
                 if address.fragment == self.last_fragment {
                     return false;
                 }

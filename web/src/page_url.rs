@@ -1,8 +1,9 @@
 //! Reads and writes the browser's address bar.
 //!
 //! A browser ignores a change of the address once it has begun to reload or to leave the page, which
-//! is just when the last edit is written. So each entry of the history gets an ID as its state, and
-//! the tab's session storage has the last address with the ID of its entry.
+//! is just when the last edit is written. So the tab's session storage has the last address too,
+//! with the ID that is the state of its entry in the history. `static/scripts/boot.js` gives
+//! entries their IDs, and restores that address before a program starts.
 
 use crate::address::Address;
 use crate::browser;
@@ -51,7 +52,7 @@ pub fn embed_guide_url(lang: Lang) -> Option<String> {
 /// `hashchange`.
 pub fn replace_fragment(fragment: &str) {
     let Some(history) = history() else { return };
-    let id = entry_id();
+    let id = history.state().ok().and_then(|state| state.as_string()).unwrap_or_default();
     if let Some(storage) = session_storage() {
         // An older address must not stay if the storage is full.
         let _ = storage.remove_item(LAST_ADDRESS_KEY);
@@ -64,29 +65,12 @@ pub fn replace_fragment(fragment: &str) {
     let _ = history.replace_state_with_url(&id.into(), "", Some(&url));
 }
 
-/// Brings the address up to date if the browser has missed the last write to its entry.
-pub fn restore_last_address() {
-    let stored = session_storage().and_then(|storage| storage.get_item(LAST_ADDRESS_KEY).ok()?);
-    if let Some(fragment) = stored.unwrap_or_default().strip_prefix(&format!("{}#", entry_id())) {
-        replace_fragment(fragment);
-    }
-}
-
-/// Returns the ID of the present entry of the history. An entry without one gets it now.
-pub fn entry_id() -> String {
-    let Some(history) = history() else { return String::new() };
-    history.state().ok().and_then(|state| state.as_string()).unwrap_or_else(|| {
-        let id = new_entry_id();
-        let _ = history.replace_state(&id.as_str().into(), "");
-        id
-    })
-}
-
 /// Writes `fragment` into the address bar as a new history entry, without a `hashchange`.
 pub fn push_fragment(fragment: &str) {
     if let Some(history) = history() {
         let url = current().with_fragment(fragment);
-        let _ = history.push_state_with_url(&new_entry_id().into(), "", Some(&url));
+        let id = Math::random().to_bits().to_string();
+        let _ = history.push_state_with_url(&id.into(), "", Some(&url));
     }
 }
 
@@ -123,8 +107,4 @@ fn history() -> Option<History> {
 
 fn session_storage() -> Option<Storage> {
     browser::window()?.session_storage().ok()?
-}
-
-fn new_entry_id() -> String {
-    Math::random().to_bits().to_string()
 }
