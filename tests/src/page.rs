@@ -173,14 +173,14 @@ impl Page {
     }
 
     /// Loads the playground (the simulator's page) with the URL `fragment`, which may be empty, and
-    /// waits until it has started.
+    /// waits until it has started and has reached the time of a link.
     pub async fn open(&self, fragment: &str) -> Result<()> {
         self.load(&format!("play/{fragment}")).await?;
         self.wait_for("the program", async || {
             Ok(self.text("time").await?.filter(|time| !time.is_empty()))
         })
         .await?;
-        Ok(())
+        self.wait_for_js("the link's time", "!one('[data-testid=time][aria-busy]')").await
     }
 
     /// Opens the default scenario, which is a busy cluster with scripted faults.

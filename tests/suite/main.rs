@@ -2,6 +2,8 @@
 
 #![cfg(not(target_arch = "wasm32"))]
 
+// Every run on the page's thread has a bound.
+mod budgets;
 mod colours;
 // Every field of a scenario has an effect on a run.
 mod effect;

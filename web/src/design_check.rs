@@ -5,11 +5,10 @@
 
 use switchyard_api::exercise::{SeedResult, SeedRun};
 use switchyard_api::scenario::{Problem, Scenario};
+use switchyard_view::budget::Budget;
 
 /// Time for which the page simulates before it yields to the browser, in milliseconds.
 const SLICE_MS: f64 = 30.0;
-/// Number of simulation steps between two looks at the clock.
-const STEPS_PER_BATCH: u64 = 200;
 
 /// A check in progress.
 pub struct DesignCheck {
@@ -35,14 +34,18 @@ impl DesignCheck {
         let deadline = stopwatch() + SLICE_MS;
         self.scenario.seed = seed;
         let mut run = self.run.take().map_or_else(|| SeedRun::new(&self.scenario), Ok)?;
-        while stopwatch() < deadline {
-            if let Some(result) = run.advance(STEPS_PER_BATCH)? {
-                self.results.push(result);
-                return Ok(true);
-            }
-        }
-        self.run = Some(run);
-        Ok(false)
+
+        let mut outcome = Ok(None);
+        let _ = Budget::until(&mut || stopwatch() >= deadline).repeat(|steps| {
+            outcome = run.advance(steps);
+            !matches!(outcome, Ok(None))
+        });
+        let Some(result) = outcome? else {
+            self.run = Some(run);
+            return Ok(false);
+        };
+        self.results.push(result);
+        Ok(true)
     }
 
     /// Returns the results so far, in the order of the seeds.

@@ -118,8 +118,7 @@ impl Common {
         } else {
             self.rerun_from_start(scenario, None)?;
         }
-        self.player.seek(target_time);
-        self.player.finish_seek();
+        self.player.seek_now(target_time);
         self.player.set_playing(is_playing);
         self.embedding.variant = Some(link);
         Ok(())

@@ -42,7 +42,9 @@ impl FrameClock {
     /// Advances the run for the animation frame at `ms`.
     pub(super) fn tick(&mut self, ms: f64, panel_pause_ms: f64, common: &mut Common) -> TickResult {
         let player = &mut common.player;
-        let only_seeks = player.is_behind_playhead() && !is_precomputing(player);
+        // Only the pictures of a system show the target of a seek before the run is there.
+        let is_seek_awaited = player.is_seeking() && common.frame.system().is_none();
+        let only_seeks = is_seek_awaited || player.is_behind_playhead() && !is_precomputing(player);
         let budget_ms = if only_seeks { PRECOMPUTE_BUDGET_MS } else { SIMULATION_BUDGET_MS };
         let is_out_of_time = common.device.deadline(budget_ms);
 
@@ -53,6 +55,9 @@ impl FrameClock {
             // caught up.
             let caught_up =
                 !awaits_result && player.is_catching_up() && player.catch_up(is_out_of_time);
+            if is_seek_awaited && player.is_seeking() && !awaits_result {
+                return self.show_progress(ms, panel_pause_ms, common);
+            }
             if !(common.precompute() || caught_up) {
                 return TickResult::Unchanged;
             }
@@ -60,6 +65,7 @@ impl FrameClock {
             if let Some(divergence) = common.player.take_divergence() {
                 common.ui_mut().banner = Some(divergence_banner(common.ui.lang, &divergence));
             }
+            common.player.begin_awaited_replay();
             return TickResult::Computed;
         }
 
@@ -75,6 +81,16 @@ impl FrameClock {
         }
         self.last_panel_render_ms = ms;
         if common.player.is_playing() { TickResult::Played } else { TickResult::Stopped }
+    }
+
+    /// Shows a long seek on its way, so that an earlier state is not taken for its result.
+    fn show_progress(&mut self, ms: f64, panel_pause_ms: f64, common: &Common) -> TickResult {
+        let is_due = ms - self.last_panel_render_ms >= panel_pause_ms;
+        if !is_due || common.ui.mode.hides_run {
+            return TickResult::Unchanged;
+        }
+        self.last_panel_render_ms = ms;
+        TickResult::Computed
     }
 
     /// Returns whether another animation frame is needed: during playback, while lanes catch up,

@@ -67,7 +67,7 @@ fn clock(scene: &Scene) -> Html {
     };
     html! {
         <div class="time">
-            <output class="clock" id="clock" data-testid="time" aria-live="off" aria-label={scene.translate(Text::Time)} title={format_time(frame.playhead())}></output>
+            <output class="clock" id="clock" data-testid="time" aria-live="off" aria-busy={frame.is_seeking.then_some("true")} aria-label={scene.translate(Text::Time)} title={format_time(frame.playhead())}></output>
             <small>{ state }<span data-testid="speed" hidden={!frame.playing}>{ frame.speed.label() }</span></small>
         </div>
     }

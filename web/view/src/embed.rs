@@ -10,6 +10,7 @@ pub mod host_messages;
 pub mod snippet;
 pub mod offline;
 
+use crate::budget::Budget;
 use crate::embed_layout::{EmbedLayout, FOOTER_HEIGHT, PHONE_WIDTH_MAX};
 use crate::library::OVERVIEW_KEY;
 use crate::own_raft::RaftAddress;
@@ -237,7 +238,7 @@ impl EmbedOptions {
         let (mut player, view_request) = if self.opens_link() {
             let mut opened = share::open_link(&self.scenario)?;
             if let Some(at) = self.at {
-                opened.player.seek(at);
+                opened.player.seek_gradually(at);
             }
             (opened.player, opened.view_request)
         } else {
@@ -305,11 +306,17 @@ impl EmbedOptions {
         if let Some(at) = self.at.or(exercise_start) {
             let mut run_link = RunLink::from_scenario(scenario);
             run_link.at = at;
-            return Player::open(run_link).map_err(Message::verbatim);
+            let mut player = Player::open(run_link).map_err(Message::verbatim)?;
+            if exercise_start.is_some() {
+                // The student must not act before the start. Only a brief can be too long for this,
+                // and it takes no inputs.
+                let _ = player.finish_seek();
+            }
+            return Ok(player);
         }
         let mut player = Player::new(scenario).map_err(Message::verbatim)?;
         // Seeking includes the events at the opening time, so a paused figure is not empty.
-        player.seek(player.target_time());
+        player.seek_within(player.target_time(), &mut Budget::slice());
         Ok(player)
     }
 

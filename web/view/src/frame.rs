@@ -153,6 +153,8 @@ pub struct FrameData {
     pub cues: Option<Cues>,
     /// Whether this run, or the previous one, is being simulated ahead of the playhead.
     pub is_looking_ahead: bool,
+    /// Whether the run is still on its way to the time of a seek.
+    pub is_seeking: bool,
     /// The last frame of this run, once it has been simulated ahead. A design has none.
     pub final_frame: Option<Frame>,
     /// The run that this one is compared with, at the same time, as long as they differ in only

@@ -12,6 +12,7 @@
 //!
 //! | modules | contents |
 //! | --- | --- |
+//! | [`budget`] | the bounds on every run on the page's thread |
 //! | [`numbers`], [`text`], [`ticks`] | number formats; strings in both languages; the ticks of axes |
 //! | [`theme`], [`actions`], [`library`], [`policy_table`], [`caret`] | colour themes; user commands and their shortcuts; loading scenarios; the policies of a family; the YAML field at the caret |
 //! | [`effective`] | the policies that are in effect, and the overrides that change them |
@@ -32,6 +33,7 @@
 //! | [`worker`] | the messages between the page and its background worker |
 //! | [`program`] | the pictures and optional parts of the playground and of the small program |
 
+pub mod budget;
 pub mod numbers;
 pub mod ticks;
 pub mod theme;

@@ -35,6 +35,7 @@ pub use playback::Playback;
 pub(crate) use recording::{RECORDINGS, RecordingTable};
 pub(crate) use sandbox::is_sandbox;
 
+use crate::budget::Budget;
 use crate::cue::Cues;
 use crate::race::LaneChoice;
 use crate::speed::{Speed, TimeRemainder};
@@ -56,8 +57,6 @@ use switchyard_api::subject::PictureKind;
 use switchyard_api::view::View;
 use system::Recordings;
 
-/// The number of simulation steps between two checks of the time budget.
-const BATCH_STEPS: u64 = 2_000;
 /// The maximum number of stop conditions.
 pub const STOP_CONDITIONS_MAX: usize = 12;
 /// The maximum length of a stop condition in a link parameter, in bytes.
@@ -120,6 +119,8 @@ pub struct Player {
     linked_inputs: Vec<Step>,
     /// The replay of those inputs, if the link has asked for one.
     replay: Option<replay::Replay>,
+    /// The time at whose arrival that replay begins, if the link's seek is still in progress.
+    awaited_replay: Option<Time>,
     /// A copy of this run that is simulated ahead to its end.
     lookahead: Option<Lookahead>,
     /// The player of a run that differs in one setting, for comparison.
@@ -188,6 +189,7 @@ impl Player {
             link_fingerprints: None,
             linked_inputs: Vec::new(),
             replay: None,
+            awaited_replay: None,
             lookahead: None,
             baseline: None,
             is_ghost_enabled: false,
@@ -218,7 +220,7 @@ impl Player {
     /// Seeks to `at`, the start time of an exercise, and pauses.
     pub fn open_exercise_at(&mut self, at: Time) {
         self.speed_up_for_exercise();
-        self.seek(at);
+        self.seek_now(at);
         self.set_playing(false);
     }
 
@@ -280,10 +282,14 @@ impl Player {
     /// Advances the run and its lanes towards their target time until `is_out_of_time` returns
     /// true. Returns whether they all arrived.
     pub fn catch_up(&mut self, mut is_out_of_time: impl FnMut() -> bool) -> bool {
-        if self.seek_target.is_some_and(|to| !self.continue_seek(to, &mut is_out_of_time))
-            || !self.catch_up_recordings(&mut is_out_of_time)
-            || !self.catch_up_baseline(&mut is_out_of_time)
-            || !self.catch_up_ghost(&mut is_out_of_time)
+        self.catch_up_within(&mut Budget::until(&mut is_out_of_time))
+    }
+
+    fn catch_up_within(&mut self, budget: &mut Budget) -> bool {
+        if self.seek_target.is_some_and(|to| !self.continue_seek(to, budget))
+            || !self.catch_up_recordings(budget)
+            || !self.catch_up_baseline(budget)
+            || !self.catch_up_ghost(budget)
         {
             return false;
         }
@@ -292,7 +298,7 @@ impl Player {
             .race_lanes
             .iter_mut()
             .chain(self.protocols.as_mut().map(|protocols| &mut protocols.lanes));
-        lane_sets.all(|lanes| lanes.are_at(now) || lanes.seek(now, &mut is_out_of_time))
+        lane_sets.all(|lanes| lanes.are_at(now) || lanes.advance(now, budget))
     }
 
     /// Starts or pauses playback. A finished run stays paused.
@@ -385,7 +391,7 @@ impl Player {
 
     /// Steps forward by one event and pauses.
     pub fn step(&mut self) -> Option<Seq> {
-        self.reach_playhead();
+        self.reach_playhead().ok()?;
         self.playing = false;
         self.seek_target = None;
         self.session.borrow_mut().step()
@@ -393,7 +399,7 @@ impl Player {
 
     /// Steps back by one event and pauses.
     pub fn step_back(&mut self) -> Option<Seq> {
-        self.reach_playhead();
+        self.reach_playhead().ok()?;
         self.playing = false;
         self.seek_target = None;
         self.session.borrow_mut().step_back()
@@ -402,9 +408,10 @@ impl Player {
     /// Applies `input` to the run at the current time.
     ///
     /// # Errors
-    /// Returns an error if the run, or a compared protocol, rejects the input.
+    /// Returns an error if the run, or a compared protocol, rejects the input, or if the run is
+    /// still far from the time that the pictures show.
     pub fn apply_input(&mut self, input: Input) -> Result<Seq, ActionRejected> {
-        self.reach_playhead();
+        self.reach_playhead()?;
         // The input changes the future, so pending targets and fingerprints no longer apply.
         self.target_cue = None;
         self.seek_target = None;
@@ -433,7 +440,7 @@ impl Player {
         if self.is_over() {
             let election =
                 self.timeline.marks().iter().rfind(|mark| mark.kind == MarkKind::Elected);
-            self.seek(election.map_or(Time::ZERO, |mark| mark.at));
+            self.seek_now(election.map_or(Time::ZERO, |mark| mark.at));
         }
     }
 

@@ -8,6 +8,7 @@ pub mod fix;
 pub mod comparison;
 pub mod comparison_text;
 
+use crate::budget::Budget;
 use crate::effective;
 use crate::numbers::format_time;
 use crate::text::{Lang, Text};
@@ -20,8 +21,6 @@ use switchyard_api::session::Session;
 use switchyard_api::subject::PictureKind;
 use switchyard_text::with_language;
 
-/// The number of steps for which an edited script is tested before it replaces the running one.
-const TRIAL_STEPS: u64 = 40_000;
 /// The number of events retained by a run of which only the result is needed.
 const EVENTS_MAX: usize = 4_000;
 
@@ -111,11 +110,11 @@ pub fn compile(role: Role, source: &str, old: Option<&Script>) -> Result<Script,
     Ok(carried_over.fold(compiled, |script, slider| script.with(&slider.name, slider.value)))
 }
 
-/// Runs the first `TRIAL_STEPS` steps of `scenario` and returns the script error that stopped it, if
-/// any.
+/// Runs the first slice of `scenario` and returns the script error that stopped it, if any. A later
+/// error stops the run when it gets there.
 pub fn trial_run_error(scenario: &Scenario) -> Option<ScriptError> {
     let mut session = Session::with_event_limit(scenario.clone(), EVENTS_MAX).ok()?;
-    session.advance(Time::NEVER, TRIAL_STEPS);
+    let _ = Budget::slice().advance(&mut session, Time::NEVER);
     session.world().script_fault().map(|halt| halt.fault.clone())
 }
 

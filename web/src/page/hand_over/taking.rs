@@ -79,7 +79,12 @@ impl Page {
     fn adopt_run(&mut self, link: &str, playback: Playback) {
         let common = &mut self.common;
         match switchyard_view::share::open_link(link) {
-            Ok(opened) => {
+            Ok(mut opened) => {
+                // The waiting requests belong to the time at which the small program was left.
+                if opened.player.finish_seek().is_ok() {
+                    // This moves to the same event. Both programs simulate the same run.
+                    opened.player.take_divergence();
+                }
                 common.player.replace(opened.player);
                 common.player.resume(playback);
                 common.note_revision();

@@ -1,7 +1,8 @@
 //! One frame of playback: real time becomes simulated time, and the run advances by that much.
 
 use super::protocols::ProtocolLanes;
-use super::{BATCH_STEPS, LaneSessions, Player};
+use super::{LaneSessions, Player};
+use crate::budget::{BATCH_STEPS, Budget};
 use crate::speed::TimeRemainder;
 use switchyard_api::clock::{Duration, Time};
 use switchyard_api::session::AdvanceOutcome;
@@ -92,13 +93,14 @@ impl Player {
             }
         }
 
-        self.session.borrow_mut().seek(end);
+        let mut budget = Budget::wait();
+        self.continue_seek(end, &mut budget);
         for lanes in self
             .race_lanes
             .iter_mut()
             .chain(self.protocols.as_mut().map(|protocols| &mut protocols.lanes))
         {
-            lanes.seek(end, &mut || false);
+            lanes.advance(end, &mut budget);
         }
         self.catch_up(is_out_of_time);
     }

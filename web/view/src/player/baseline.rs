@@ -3,14 +3,12 @@
 
 use super::Player;
 use super::recording::Recording;
+use crate::budget::Budget;
 use crate::frame::Frame;
 use switchyard_api::clock::Time;
 use switchyard_api::scenario::{Scenario, Step};
 use switchyard_api::session::UserAction;
 use switchyard_api::subject::PictureKind;
-
-/// The number of steps that the page may wait for on the way to a repeated input.
-const REPEAT_STEPS_MAX: u64 = 2_000_000;
 
 impl Player {
     /// Compares the run with the scenario that `vary` makes of its own, if it is simulated ahead
@@ -62,15 +60,17 @@ impl Player {
     }
 
     /// Makes `inputs` at their times, as part of the last undo step, and returns the number that the
-    /// run has taken. It refuses one for a worker that it lacks, for example.
+    /// run has taken. It refuses one for a worker that it lacks, for example, and those that
+    /// would take too long to reach.
     pub fn repeat_inputs(&mut self, inputs: &[Step]) -> usize {
         if !inputs.is_empty() {
             self.rewind_to(Time::ZERO);
         }
         let mut session = self.session.borrow_mut();
+        let mut budget = Budget::wait();
         for step in inputs {
             // An input takes effect a microsecond after it is made.
-            if !session.advance(Time(step.at.0 - 1), REPEAT_STEPS_MAX) {
+            if !budget.advance(&mut session, Time(step.at.0 - 1)) {
                 break;
             }
             if session.apply_input(step.input.clone()).is_ok() {
@@ -108,25 +108,23 @@ impl Player {
         if is_comparable { self.baseline.as_deref() } else { None }
     }
 
-    /// Returns the baseline's frame at the playhead.
+    /// Returns the baseline's frame at the playhead, or on its way there.
     pub(super) fn baseline_frame(&mut self) -> Option<Frame> {
         self.active_baseline()?;
         let target = self.baseline_target();
         let baseline = self.baseline.as_mut()?;
         if let Some(to) = target {
-            baseline.seek(to);
+            baseline.seek_gradually(to);
         }
         Some(baseline.frame())
     }
 
-    /// Moves the baseline towards the playhead until `is_out_of_time` returns true. Returns whether
-    /// it has arrived.
-    pub(super) fn catch_up_baseline(&mut self, is_out_of_time: &mut dyn FnMut() -> bool) -> bool {
+    /// Moves the baseline towards the playhead within `budget`. Returns whether it has arrived.
+    pub(super) fn catch_up_baseline(&mut self, budget: &mut Budget) -> bool {
         let (Some(to), Some(baseline)) = (self.baseline_target(), &mut self.baseline) else {
             return true;
         };
-        baseline.seek_target = Some(to);
-        baseline.continue_seek(to, is_out_of_time)
+        baseline.continue_seek(to, budget)
     }
 
     /// Returns whether playback must go on for the baseline, which may end later than the run.
@@ -191,6 +189,19 @@ mod tests {
             assert_eq!(baseline.view.now, at);
             assert!(baseline.session().fingerprint() == alone.frame().session().fingerprint());
         }
+    }
+
+    #[test]
+    fn a_frame_moves_a_slow_baseline_by_one_slice() {
+        let slow = crate::budget::tests::tiny_quantum();
+        let mut player = Player::new(slow.with(&[("policies.queue", "fcfs")]).unwrap()).unwrap();
+        player.set_lookahead_enabled(true);
+        player.set_default_baseline(|_| Some(slow));
+        player.seek_gradually(Time(1_000_000_000));
+
+        let baseline = player.frame().baseline.clone().unwrap();
+        assert_eq!(baseline.session().world().steps(), crate::budget::SLICE_STEPS);
+        assert!(player.is_catching_up());
     }
 
     #[test]

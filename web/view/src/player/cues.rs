@@ -1,7 +1,8 @@
 //! Navigation between cues (the points at which a presentation pauses), for a presenter's remote
 //! control.
 
-use super::{BATCH_STEPS, Player};
+use super::Player;
+use crate::budget::{BATCH_STEPS, Budget};
 use crate::cue::playback_start;
 use crate::speed::{Speed, TimeRemainder};
 use switchyard_api::clock::{Duration, Time};
@@ -12,8 +13,8 @@ use switchyard_api::subject::PictureKind;
 impl Player {
     /// Plays to the next cue, or to the end of the run. Only the end of a long interval is played.
     /// Jumps directly to the cue if `reduced_motion` is set or playback is already heading for it.
-    /// Returns false if the run is over, or if no cue was found before `is_out_of_time` returned
-    /// true.
+    /// Returns false if the run is over, or if no cue was found within [`Budget::wait`] or before
+    /// `is_out_of_time` returned true.
     pub fn play_to_cue(
         &mut self,
         reduced_motion: bool,
@@ -69,7 +70,7 @@ impl Player {
         let now = self.session.borrow().now();
         let from = playback_start(now, target, Duration(self.speed.simulated_micros(1)));
         if from > now {
-            self.seek(from);
+            self.seek_now(from);
         }
         self.resume_to(target);
     }
@@ -92,7 +93,7 @@ impl Player {
 
     fn pause_at(&mut self, at: Time) {
         self.set_playing(false);
-        self.seek(at);
+        self.seek_now(at);
     }
 
     /// Simulates ahead to find the time of the next cue or stop condition, and then returns to
@@ -101,6 +102,7 @@ impl Player {
         let cues = self.cues.as_mut()?;
         let mut session = self.session.borrow_mut();
         let mut stop_conditions = self.stop_conditions.clone();
+        let mut budget = Budget::wait().or_until(&mut is_out_of_time);
 
         let found = loop {
             cues.update(session.revision(), session.trace());
@@ -126,8 +128,12 @@ impl Player {
                 }
                 // `Paused` means that the batch of steps is used up, and `Arrived` that the target
                 // time is reached.
-                AdvanceOutcome::Paused if !is_out_of_time() => {}
-                AdvanceOutcome::Paused => break None,
+                AdvanceOutcome::Paused => {
+                    budget.spend(BATCH_STEPS);
+                    if budget.is_spent() {
+                        break None;
+                    }
+                }
                 AdvanceOutcome::Arrived => {
                     cues.update(session.revision(), session.trace());
                     break cues.next_time(now).or(Some(session.now()).filter(|end| *end > now));
@@ -135,7 +141,8 @@ impl Player {
             }
         };
 
-        session.seek(now);
+        drop(session);
+        self.continue_seek(now, &mut Budget::wait());
         // Drop the fraction of a microsecond that playback carries from frame to frame.
         self.carry = TimeRemainder::default();
         found

@@ -4,6 +4,7 @@ use super::Player;
 use super::lanes::LaneSessions;
 use super::lookahead::Lookahead;
 use super::pace::Pace;
+use crate::budget::Budget;
 use crate::effective;
 use crate::follow::followed_task;
 use crate::frame::{ComparedBranch, Frame, FrameData, StageSide, last_step};
@@ -14,10 +15,11 @@ use switchyard_api::clock::Time;
 use switchyard_api::session::diff_views;
 
 impl Player {
-    /// Returns the frame after all lanes have caught up, however long that takes.
+    /// Returns the frame after all lanes have caught up, however long that takes. This is for
+    /// workers, tools and tests.
     pub fn frame_after_catch_up(&mut self) -> Frame {
         self.sync_protocols();
-        self.catch_up(|| false);
+        self.catch_up_within(&mut Budget::unlimited());
         self.frame()
     }
 
@@ -112,6 +114,7 @@ impl Player {
             protocol_frames: Vec::new(),
             cues: self.cues.clone(),
             is_looking_ahead: self.is_looking_ahead(),
+            is_seeking: self.is_seeking(),
             final_frame,
             baseline,
             ghost,

@@ -6,7 +6,7 @@
 //! scripted balancer. It follows from the run's inputs alone, so rewinding, undo and links restore it.
 
 use super::Player;
-use super::seeking::SEEK_BATCH;
+use crate::budget::Budget;
 use crate::effective;
 use crate::frame::{Frame, Ghost, Totals};
 use std::mem::discriminant;
@@ -59,11 +59,7 @@ impl Player {
     /// Returns the ghost at the playhead, unless there is none or it is still catching up.
     /// `baseline` is the baseline's frame, which serves as the ghost of a run without inputs.
     pub(super) fn ghost_frame(&mut self, baseline: Option<&Frame>) -> Option<Ghost> {
-        let mut steps = 0;
-        let has_arrived = self.catch_up_ghost(&mut || {
-            steps += super::BATCH_STEPS;
-            steps >= SEEK_BATCH
-        });
+        let has_arrived = self.catch_up_ghost(&mut Budget::slice());
         if self.picture_kind == PictureKind::Balance
             && let Some(frame) = baseline
         {
@@ -82,12 +78,11 @@ impl Player {
         Some(Ghost { frame, changed_at: ghost.changed_at, shared: ghost.shared? })
     }
 
-    /// Moves the ghost towards the playhead until `is_out_of_time` returns true. Returns whether it
-    /// has arrived.
-    pub(super) fn catch_up_ghost(&mut self, is_out_of_time: &mut dyn FnMut() -> bool) -> bool {
+    /// Moves the ghost towards the playhead within `budget`. Returns whether it has arrived.
+    pub(super) fn catch_up_ghost(&mut self, budget: &mut Budget) -> bool {
         self.sync_ghost();
         let Some(ghost) = &mut self.ghost else { return true };
-        ghost.is_behind = !ghost.seek(self.session.borrow().now(), is_out_of_time);
+        ghost.is_behind = !ghost.advance(self.session.borrow().now(), budget);
         !ghost.is_behind
     }
 
@@ -154,11 +149,12 @@ impl GhostRun {
     /// start over instead, because earlier inputs have changed or it cannot take a new one.
     fn follow_inputs(&mut self, inputs: &[Step]) -> bool {
         let Some(added) = inputs.strip_prefix(&self.inputs[..]) else { return false };
+        let mut budget = Budget::slice();
         for step in added {
             let Some(player) = &self.player else { return false };
             let mut session = player.session.borrow_mut();
             // An input takes effect a microsecond after it is made.
-            let is_ready = session.advance(Time(step.at.0 - 1), super::BATCH_STEPS);
+            let is_ready = budget.advance(&mut session, Time(step.at.0 - 1));
             if !is_ready || session.apply_input(step.input.clone()).is_err() {
                 return false;
             }
@@ -167,16 +163,16 @@ impl GhostRun {
         true
     }
 
-    /// Moves towards `to` until `is_out_of_time` returns true. Returns whether the ghost has arrived.
-    fn seek(&mut self, to: Time, is_out_of_time: &mut dyn FnMut() -> bool) -> bool {
+    /// Moves towards `to` within `budget`. Returns whether the ghost has arrived.
+    fn advance(&mut self, to: Time, budget: &mut Budget) -> bool {
         let Some(player) = &mut self.player else { return true };
         if let (None, Some(changed_at)) = (self.shared, self.changed_at) {
-            if !player.continue_seek(changed_at, is_out_of_time) {
+            if !player.continue_seek(changed_at, budget) {
                 return false;
             }
             self.shared = Some(Totals::since_start(&player.frame()));
         }
-        player.continue_seek(to, is_out_of_time)
+        player.continue_seek(to, budget)
     }
 }
 

@@ -6,6 +6,7 @@
 
 use super::notes::notes_of_scenario;
 use super::recording::Recording;
+use crate::budget::Budget;
 use crate::effective;
 use crate::frame::LaneSnapshot;
 use crate::race::{LaneChoice, lane_settings};
@@ -24,8 +25,6 @@ use switchyard_api::subject::PictureKind;
 use switchyard_api::view::View;
 use switchyard_api::world::World;
 
-/// The number of steps between two checks of the time budget.
-const BATCH_STEPS: u64 = 2_000;
 /// The number of events that a lane retains. It exceeds what one batch produces, so the comparison
 /// misses none.
 const EVENTS_MAX: usize = 60_000;
@@ -90,25 +89,22 @@ impl LaneSessions {
         Ok(lanes)
     }
 
-    /// Seeks all lanes forward or back to `to`, until `is_out_of_time` returns true. Returns
-    /// whether all arrived.
-    pub fn seek(&mut self, to: Time, is_out_of_time: &mut impl FnMut() -> bool) -> bool {
+    /// Moves all lanes forward or back towards `to` within `budget`. Returns whether all arrived.
+    pub fn advance(&mut self, to: Time, budget: &mut Budget) -> bool {
         for index in 0..self.lanes.len() {
             // The recording comes first, because `are_at` asks only the sessions.
             if let Some(recording) = &mut self.lanes[index].recording
-                && !recording.catch_up(to, is_out_of_time)
+                && !recording.catch_up(to, budget)
             {
                 return false;
             }
-            loop {
-                let arrived = self.lanes[index].session.borrow_mut().advance(to, BATCH_STEPS);
+            let has_arrived = budget.repeat(|steps| {
+                let has_arrived = self.lanes[index].session.borrow_mut().advance(to, steps);
                 self.compare(index);
-                if arrived {
-                    break;
-                }
-                if is_out_of_time() {
-                    return false;
-                }
+                has_arrived
+            });
+            if !has_arrived {
+                return false;
             }
         }
         for lane in &mut self.lanes {
@@ -214,7 +210,8 @@ fn check_goals(goals: &Goals, view: &View, world: &World) -> Vec<ExpectationResu
         return goals.check(view, world);
     }
     let mut finished = world.clone();
-    finished.run(Time::NEVER, &mut ());
+    // No step is left, so this only moves the clock.
+    let _ = Budget::slice().run(&mut finished, Time::NEVER);
     goals.check(&finished.view(), &finished)
 }
 
@@ -253,9 +250,9 @@ mod tests {
         let mut lanes = LaneSessions::new(&scenario, &[choice.clone(), choice]).unwrap();
         let utilisation = |lanes: &LaneSessions| lanes.snapshots()[1].goals[0].value;
 
-        assert!(lanes.seek(Time(1_000_000), &mut || false));
+        assert!(lanes.advance(Time(1_000_000), &mut Budget::unlimited()));
         assert_eq!(utilisation(&lanes), Some(1.0));
-        assert!(lanes.seek(Time(2_000_000), &mut || false));
+        assert!(lanes.advance(Time(2_000_000), &mut Budget::unlimited()));
         assert_eq!(utilisation(&lanes), Some(0.2));
     }
 
@@ -267,7 +264,7 @@ mod tests {
             lanes.snapshots().iter().map(|lane| lane.view.tally.completed).collect::<Vec<_>>()
         };
         for (at, expected) in [(10_000_000, [0, 2]), (26_000_000, [1, 2]), (5_000_000, [0, 1])] {
-            assert!(lanes.seek(Time(at), &mut || false));
+            assert!(lanes.advance(Time(at), &mut Budget::unlimited()));
             assert!(lanes.are_at(Time(at)));
             assert_eq!(done(&lanes), expected);
         }
@@ -337,7 +334,7 @@ mod tests {
             [&scenario, &scenario.with_script(switchyard_api::script::Role::Queue, endless)]
                 .map(|scenario| LaneChoice::from_model(&Model::new(scenario)));
         let mut lanes = LaneSessions::new(&scenario.clone(), &choices).unwrap();
-        assert!(lanes.seek(Time(26_000_000), &mut || false));
+        assert!(lanes.advance(Time(26_000_000), &mut Budget::unlimited()));
         assert!(lanes.are_at(Time(26_000_000)));
         assert!(lanes.snapshots()[1].session().world().script_fault().is_some());
     }
@@ -345,16 +342,16 @@ mod tests {
     #[test]
     fn last_common_state_is_shown_while_lanes_catch_up() {
         let mut lanes = convoy_lanes(&["fcfs", "sjf"]);
-        lanes.seek(Time(4_000_000), &mut || false);
+        lanes.advance(Time(4_000_000), &mut Budget::unlimited());
         let scenario = library::builtin_scenario(0).unwrap();
         let base_choice = LaneChoice::from_model(&Model::new(&scenario));
         let mut lanes = LaneSessions::new(&scenario.clone(), &[base_choice.clone(), base_choice])
             .unwrap()
             .inherit_snapshots(&lanes);
-        assert!(!lanes.seek(Time(200_000_000), &mut || true));
+        assert!(!lanes.advance(Time(200_000_000), &mut Budget::until(&mut || true)));
         assert!(!lanes.are_at(Time(200_000_000)));
         assert_eq!(lanes.snapshots()[0].view.now, Time(4_000_000));
-        assert!(lanes.seek(Time(200_000_000), &mut || false));
+        assert!(lanes.advance(Time(200_000_000), &mut Budget::unlimited()));
         assert_eq!(lanes.snapshots()[1].view, lanes.snapshots()[0].view);
         assert_eq!(lanes.snapshots()[1].first_difference, None);
     }
@@ -370,7 +367,7 @@ mod tests {
         assert!(played.script.iter().any(|Step { at, .. }| *at == Time(3_000_001)));
         let base_choice = LaneChoice::from_model(&Model::new(&played));
         let mut lanes = LaneSessions::new(&played, &[base_choice.clone(), base_choice]).unwrap();
-        lanes.seek(Time(6_000_000), &mut || false);
+        lanes.advance(Time(6_000_000), &mut Budget::unlimited());
         for lane in lanes.snapshots().iter() {
             assert_eq!(lane.view.workers, session.view().workers);
         }

@@ -4,7 +4,8 @@
 //! The lookahead runs on the page's thread, because the web worker is a separate download that a
 //! first visit would have to wait for.
 
-use super::{BATCH_STEPS, Player, fast_forward::NotableTimes};
+use super::{Player, fast_forward::NotableTimes};
+use crate::budget::Budget;
 use crate::frame::Frame;
 use switchyard_api::clock::Time;
 use switchyard_api::scenario::{Scenario, Step};
@@ -12,8 +13,6 @@ use switchyard_api::scenario::{Scenario, Step};
 /// The number of steps after which the lookahead gives up. The end of a longer run stays unknown
 /// until it is played.
 const STEPS_MAX: u64 = 4_000_000;
-/// The maximum number of batches per animation frame, regardless of the time budget.
-const BATCHES_MAX: usize = 25;
 
 /// A copy of a run that is being simulated to its end.
 pub(super) struct Lookahead {
@@ -37,29 +36,30 @@ impl Lookahead {
         }
     }
 
-    /// Simulates some batches. Returns whether the lookahead has finished or given up.
+    /// Simulates at most a slice. Returns whether the lookahead has finished or given up.
     fn advance(&mut self, is_out_of_time: &mut dyn FnMut() -> bool) -> bool {
-        for _ in 0..BATCHES_MAX {
-            let Some(player) = self.player.as_mut() else { break };
-            let mut session = player.session.borrow_mut();
-            let is_over = session.advance(Time::NEVER, BATCH_STEPS);
-            // The trace discards old events, so collect the timeline marks after every batch.
-            player.timeline.catch_up(
-                session.revision(),
-                session.trace(),
-                [&session.model().script, session.inputs()],
-            );
-            drop(session);
-            self.steps += BATCH_STEPS;
-            if is_over {
-                let frame = player.frame();
-                self.final_frame = Some((frame.clone(), NotableTimes::from_final_frame(&frame)));
-            }
-            if is_over || self.steps >= STEPS_MAX {
-                self.player = None;
-            } else if is_out_of_time() {
-                break;
-            }
+        Budget::slice().or_until(is_out_of_time).repeat(|steps| self.run_batch(steps))
+    }
+
+    fn run_batch(&mut self, steps: u64) -> bool {
+        let Some(player) = self.player.as_mut() else { return true };
+        let mut session = player.session.borrow_mut();
+        let is_over = session.advance(Time::NEVER, steps);
+        // The trace discards old events, so collect the timeline marks after every batch.
+        player.timeline.catch_up(
+            session.revision(),
+            session.trace(),
+            [&session.model().script, session.inputs()],
+        );
+        drop(session);
+
+        self.steps += steps;
+        if is_over {
+            let frame = player.frame();
+            self.final_frame = Some((frame.clone(), NotableTimes::from_final_frame(&frame)));
+        }
+        if is_over || self.steps >= STEPS_MAX {
+            self.player = None;
         }
         self.player.is_none()
     }
@@ -97,9 +97,10 @@ impl Player {
     /// result to show.
     pub fn advance_lookahead(&mut self, mut is_out_of_time: impl FnMut() -> bool) -> bool {
         if self.recordings.is_looking_ahead() {
-            return self.recordings.look_ahead(self.playhead(), &mut is_out_of_time);
+            let playhead = self.playhead();
+            return self.recordings.look_ahead(playhead, &mut Budget::until(&mut is_out_of_time));
         }
-        self.recordings.prepare(&mut is_out_of_time);
+        self.recordings.prepare(&mut Budget::until(&mut is_out_of_time));
         self.is_looking_ahead()
             && self
                 .lookahead
@@ -164,7 +165,7 @@ mod tests {
         );
         let mut player = Player::new(Scenario::parse(&text).unwrap()).unwrap();
         let end = player.frame_after_lookahead().final_frame.clone().unwrap();
-        assert_eq!(end.session().world().steps(), 2 * BATCH_STEPS);
+        assert_eq!(end.session().world().steps(), 2 * crate::budget::BATCH_STEPS);
         assert_eq!(end.view.now, Time(10_000_000_000));
     }
 }

@@ -4,6 +4,7 @@
 
 use super::Player;
 use super::lanes::LaneSessions;
+use crate::budget::Budget;
 use crate::frame::{Frame, FrameData, StageSide};
 use switchyard_api::race::{Setting, settings_from_protocols};
 use switchyard_api::scenario::Step;
@@ -47,7 +48,7 @@ impl Player {
         let inputs = session.inputs().to_vec();
         self.protocols = lanes.map(|lanes| ProtocolLanes { lanes, run_id: self.run_id, inputs });
         drop(session);
-        self.catch_up(|| false);
+        self.catch_up_within(&mut Budget::slice());
     }
 }
 

@@ -1,7 +1,7 @@
 //! The recording of a system's history by a world of its own. Without a trace or checkpoints, that
 //! world is several times faster than the session.
 
-use super::BATCH_STEPS;
+use crate::budget::{Budget, WAIT_STEPS};
 use crate::frame::{Confirmation, RunEnd, SpanCache, SystemFrame, SystemRun};
 use crate::program::Program;
 use std::cell::RefCell;
@@ -19,16 +19,13 @@ use switchyard_api::world::World;
 /// and cover one or two million requests.
 const STEPS_MAX: u64 = 20_000_000;
 
-/// The number of steps for which playback waits for the result of a run. They take about a second.
-const AWAITED_STEPS_MAX: u64 = 1_000_000;
-
 /// The time up to which a run is recorded at least, because the first window is shown from time 0.
 const FIRST_WINDOW_END: Time = Time(MICROS_PER_SECOND);
 
 /// The entry points of recordings, which a [`Program`] may lack.
 pub(crate) struct RecordingTable {
     start: fn(Scenario, Option<&Recording>) -> Option<Recording>,
-    run_batch: fn(&mut Recording, Time) -> bool,
+    run_batch: fn(&mut Recording, Time, u64) -> bool,
     publish: fn(&mut Recording),
     build_frame: fn(&mut Recording, Time, &Rc<RefCell<Session>>, BranchId) -> SystemFrame,
 }
@@ -101,35 +98,28 @@ impl Recording {
         self.world.as_ref().is_some_and(|world| world.now() < playhead.max(FIRST_WINDOW_END))
     }
 
+    /// Returns whether playback still waits for the result of the run.
     pub fn is_awaited(&self) -> bool {
-        self.world.as_ref().is_some_and(|world| world.steps() < AWAITED_STEPS_MAX)
+        self.world.as_ref().is_some_and(|world| world.steps() < WAIT_STEPS)
     }
 
     pub fn can_look_ahead(&self) -> bool {
         self.world.as_ref().is_some_and(|world| world.steps() < STEPS_MAX)
     }
 
-    /// Simulates towards `playhead` until `is_out_of_time` returns true. Returns whether the
-    /// recording has arrived.
-    pub fn catch_up(&mut self, playhead: Time, is_out_of_time: &mut dyn FnMut() -> bool) -> bool {
-        if !self.is_behind(playhead) {
-            return true;
-        }
-        while !(self.table.run_batch)(self, playhead.max(FIRST_WINDOW_END)) {
-            if is_out_of_time() {
-                return false;
-            }
-        }
-        true
+    /// Simulates towards `playhead` within `budget`. Returns whether the recording has arrived.
+    pub fn catch_up(&mut self, playhead: Time, budget: &mut Budget) -> bool {
+        let until = playhead.max(FIRST_WINDOW_END);
+        !self.is_behind(playhead)
+            || budget.repeat(|steps| (self.table.run_batch)(self, until, steps))
     }
 
-    /// Simulates towards the end until `is_out_of_time` returns true. Returns whether the lookahead
-    /// has finished or given up.
-    pub fn look_ahead(&mut self, is_out_of_time: &mut dyn FnMut() -> bool) -> bool {
-        while self.can_look_ahead()
-            && !(self.table.run_batch)(self, Time::NEVER)
-            && !is_out_of_time()
-        {}
+    /// Simulates towards the end within `budget`. Returns whether the lookahead has finished or
+    /// given up.
+    pub fn look_ahead(&mut self, budget: &mut Budget) -> bool {
+        let _ = budget.repeat(|steps| {
+            !self.can_look_ahead() || (self.table.run_batch)(self, Time::NEVER, steps)
+        });
         !self.can_look_ahead()
     }
 
@@ -186,13 +176,13 @@ impl Recording {
         frame
     }
 
-    /// Takes one batch of steps. Returns whether the run has reached `until` or its end.
-    fn run_batch(&mut self, until: Time) -> bool {
+    /// Takes at most `steps` steps. Returns whether the run has reached `until` or its end.
+    fn run_batch(&mut self, until: Time, steps: u64) -> bool {
         let Some(world) = &mut self.world else { return true };
-        let has_arrived = world.run_with_step_limit(until, BATCH_STEPS, &mut ());
+        let has_arrived = world.run_with_step_limit(until, steps, &mut ());
         if has_arrived && world.is_over() {
             // A run that has nothing left to do still lasts until its end time.
-            world.run(Time::NEVER, &mut ());
+            let _ = Budget::slice().run(world, Time::NEVER);
             self.publish();
         }
         has_arrived

@@ -25,8 +25,10 @@ impl Player {
     }
 
     /// Plays the inputs so far again, from just before the first one. Playback pauses at the
-    /// current time, unless the last input has had no time to show its effect by then.
+    /// current time, unless the last input has had no time to show its effect by then. During
+    /// a seek, the replay waits for [`Self::begin_awaited_replay`].
     pub fn replay_inputs(&mut self) {
+        self.awaited_replay = self.seek_target;
         if !self.has_past_input() || self.seek_target.is_some() {
             return;
         }
@@ -39,10 +41,18 @@ impl Player {
         };
         let lead = self.speed.to_simulated(LEAD_IN, &mut TimeRemainder::default());
         let start = Time(first_input.0.saturating_sub(lead.0));
-        self.seek(start);
+        self.seek_gradually(start);
         self.set_playing(true);
         self.target_cue = (end.since(last_input) >= lead).then_some(end);
         self.replay = Some(Replay { start, first_input, end });
+    }
+
+    /// Begins a replay that has waited for a seek, unless the user has gone elsewhere meanwhile.
+    pub fn begin_awaited_replay(&mut self) {
+        let now = self.session.borrow().now();
+        if !self.is_seeking() && self.awaited_replay.take() == Some(now) {
+            self.replay_inputs();
+        }
     }
 
     /// Returns the part of the replay that is shown. An input of the viewer's ends the replay.

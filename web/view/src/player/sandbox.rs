@@ -2,6 +2,7 @@
 //! sandbox" alone means that of Raft, which opens the page.
 
 use super::Player;
+use crate::budget::{Budget, SLICE_STEPS};
 use crate::follow::FOLLOW_EVERY;
 use crate::library::{OPENING_KEY, SCHEDULING_SANDBOX_KEY};
 use switchyard_api::builtin;
@@ -10,8 +11,6 @@ use switchyard_api::scenario::Scenario;
 use switchyard_api::scenario::model::Model;
 use switchyard_api::subject::PictureKind;
 
-/// The maximum number of steps that are simulated in search of the opening.
-const OPENING_STEPS_MAX: u32 = 10_000;
 /// The time at which the scheduling sandbox opens, with tasks waiting behind a long one.
 const SCHEDULING_OPENING: Time = Time(12_000_000);
 
@@ -66,18 +65,18 @@ impl Player {
             return;
         }
         if self.is_scheduling_sandbox && !session.scenario().has_script() {
-            session.advance(SCHEDULING_OPENING, OPENING_STEPS_MAX.into());
+            let _ = Budget::slice().advance(&mut session, SCHEDULING_OPENING);
         }
         if !self.is_sandbox {
             return;
         }
 
-        let has_arrived = (0..OPENING_STEPS_MAX).any(|_| {
+        let has_arrived = (0..SLICE_STEPS).any(|_| {
             session.advance(Time::NEVER, 1);
             session.world().tally().arrived > FOLLOW_EVERY
         });
         let opening = if has_arrived { session.now() } else { Time::ZERO };
-        session.seek(opening);
+        let _ = Budget::slice().advance(&mut session, opening);
     }
 }
 

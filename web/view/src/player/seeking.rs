@@ -1,17 +1,14 @@
-//! Seeking to a time in a run. A policy script can make every event slow, and a script from a share
-//! link is untrusted, so a scripted run seeks incrementally.
+//! Seeking to a time in a run. The page takes one slice of a seek at once, and the rest in later
+//! animation frames.
 
-use super::{BATCH_STEPS, Player};
+use super::Player;
+use crate::budget::{BATCH_STEPS, Budget};
 use crate::speed::TimeRemainder;
 use switchyard_api::clock::{Duration, Time};
 use switchyard_api::hint;
 use switchyard_api::link::RunLink;
-use switchyard_api::session::{IntermediateHash, ReplayDivergence};
-
-/// The number of steps that an incremental seek takes immediately.
-pub(super) const SEEK_BATCH: u64 = 50_000;
-/// The number of steps that a link without a script takes immediately.
-const OPENING_BATCH: u64 = 5_000_000;
+use switchyard_api::session::{ActionRejected, IntermediateHash, ReplayDivergence};
+use switchyard_text::message;
 
 /// The fingerprints (hashes of the run) stored in a share link, and the engine version that
 /// computed them.
@@ -24,14 +21,13 @@ pub(super) struct LinkFingerprints {
 }
 
 impl Player {
-    /// Opens the run of a share link and seeks to the link's time. A long or scripted run may not
-    /// have arrived on return.
+    /// Opens the run of a share link and seeks to the link's time. A long run may not have arrived
+    /// on return.
     pub(crate) fn open(run_link: RunLink) -> Result<Self, String> {
-        Self::open_in_batches(run_link, OPENING_BATCH)
+        Self::open_within(run_link, &mut Budget::slice())
     }
 
-    fn open_in_batches(mut run_link: RunLink, first_batch: u64) -> Result<Self, String> {
-        let has_script = run_link.has_script();
+    fn open_within(mut run_link: RunLink, budget: &mut Budget) -> Result<Self, String> {
         let link = &mut run_link;
         let at = std::mem::take(&mut link.at);
         let marks = std::mem::take(&mut link.marks);
@@ -40,11 +36,7 @@ impl Player {
             link.fingerprint.take().map(|hash| LinkFingerprints { at, hash, marks, engine });
         let mut player =
             Self::from_session(run_link.open().map_err(|problem| problem.to_string())?.0);
-        if has_script {
-            player.seek(at);
-        } else {
-            player.seek_within(at, first_batch);
-        }
+        player.begin_seek(at, budget);
         let linked_inputs = player.session.borrow().inputs().to_vec();
         Ok(Self { link_fingerprints, linked_inputs, ..player })
     }
@@ -65,35 +57,46 @@ impl Player {
             .then(|| (session.find_divergence(&marks), engine))
     }
 
-    /// Seeks to `to`, but not beyond the end of the run. A scripted run may
-    /// [lag](Self::is_catching_up) for a while.
+    /// Seeks to `to`, but not beyond the end of the run, however long that takes. This is for
+    /// workers, tools and tests. The page uses [`Self::seek_gradually`] or [`Self::seek_now`].
     pub fn seek(&mut self, to: Time) {
-        let has_script = {
-            let session = self.session.borrow();
-            session.scenario().has_script()
-                || session.inputs().iter().any(|step| step.input.has_script())
-        };
-        self.seek_within(to, if has_script { SEEK_BATCH } else { u64::MAX });
-        self.catch_up_recordings(&mut || has_script);
+        self.seek_within(to, &mut Budget::unlimited());
     }
 
-    /// Seeks to `to` incrementally, over several animation frames if it is far away.
+    /// Seeks to `to`, over several animation frames if it is far away.
     pub fn seek_gradually(&mut self, to: Time) {
-        self.seek_within(to, if self.shows_system() { BATCH_STEPS } else { SEEK_BATCH });
+        // The pictures of a system do not wait for the session.
+        let mut budget =
+            if self.shows_system() { Budget::of(BATCH_STEPS) } else { Budget::slice() };
+        self.begin_seek(to, &mut budget);
     }
 
-    /// Completes the current seek, if there is one, however long that takes.
-    pub fn finish_seek(&mut self) {
-        if let Some(to) = self.seek_target {
-            self.continue_seek(to, &mut || false);
+    /// Seeks to `to` for an action that must happen there, and returns whether the run has arrived.
+    /// If that would take too long, the seek goes on gradually.
+    pub fn seek_now(&mut self, to: Time) -> bool {
+        self.seek_within(to, &mut Budget::wait())
+    }
+
+    /// Completes the current seek, if there is one.
+    ///
+    /// # Errors
+    /// Returns an error if that would take too long. The seek then goes on gradually.
+    pub fn finish_seek(&mut self) -> Result<(), ActionRejected> {
+        if self.seek_target.is_none_or(|to| self.continue_seek(to, &mut Budget::wait())) {
+            return Ok(());
         }
+        Err(still_seeking())
     }
 
     /// Completes a seek whose target the pictures already show, before an action at that time.
-    pub fn reach_playhead(&mut self) {
-        if self.is_behind_playhead() {
-            self.seek(self.playhead());
+    ///
+    /// # Errors
+    /// Returns an error if that would take too long. The seek then goes on gradually.
+    pub fn reach_playhead(&mut self) -> Result<(), ActionRejected> {
+        if !self.is_behind_playhead() || self.seek_now(self.playhead()) {
+            return Ok(());
         }
+        Err(still_seeking())
     }
 
     /// Returns whether a seek is still in progress.
@@ -114,18 +117,24 @@ impl Player {
 
     /// Plays from the start.
     pub fn replay(&mut self) {
-        self.seek(Time::ZERO);
+        self.seek_gradually(Time::ZERO);
         self.set_playing(true);
     }
 
-    fn seek_within(&mut self, to: Time, steps: u64) {
+    /// Moves the session and the recordings towards `to`. Returns whether the session has arrived.
+    pub(crate) fn seek_within(&mut self, to: Time, budget: &mut Budget) -> bool {
+        let has_arrived = self.begin_seek(to, budget);
+        self.catch_up_recordings(budget);
+        has_arrived
+    }
+
+    fn begin_seek(&mut self, to: Time, budget: &mut Budget) -> bool {
         // Forget playback's rounding remainder, and the cue (key moment) at which it was to pause.
         self.carry = TimeRemainder::default();
         self.target_cue = None;
         self.reading_pause = Duration::ZERO;
         self.slow_motion.reset();
-        let mut session = self.session.borrow_mut();
-        self.seek_target = (!session.advance(to, steps)).then_some(to);
+        self.continue_seek(to, budget)
     }
 
     /// Returns the target of the current seek, or else the current time. Returns [`Time::NEVER`] at
@@ -136,29 +145,30 @@ impl Player {
         self.seek_target.unwrap_or(if has_ended { Time::NEVER } else { session.now() })
     }
 
-    /// Continues a seek until `is_out_of_time` returns true. Returns whether the seek has finished.
-    pub(super) fn continue_seek(
-        &mut self,
-        to: Time,
-        is_out_of_time: &mut dyn FnMut() -> bool,
-    ) -> bool {
-        let mut session = self.session.borrow_mut();
-        while !session.advance(to, BATCH_STEPS) {
-            if is_out_of_time() {
-                return false;
-            }
-        }
-        self.seek_target = None;
-        true
+    /// Moves the session towards `to`, and returns whether it has arrived. If not, `to` is the
+    /// target that later frames approach.
+    pub(super) fn continue_seek(&mut self, to: Time, budget: &mut Budget) -> bool {
+        let has_arrived = budget.advance(&mut self.session.borrow_mut(), to);
+        self.seek_target = (!has_arrived).then_some(to);
+        has_arrived
     }
+}
+
+fn still_seeking() -> ActionRejected {
+    ActionRejected(message!(
+        "the run has not been simulated that far yet; try again in a moment",
+        "运行还没有模拟到这个时刻，请稍后再试"
+    ))
 }
 
 #[cfg(test)]
 mod tests {
     use super::*;
+    use crate::budget::tests::tiny_quantum;
+    use crate::budget::{SLICE_STEPS, WAIT_STEPS};
     use switchyard_api::builtin;
     use switchyard_api::link::RunLink;
-    use switchyard_api::scenario::Scenario;
+    use switchyard_api::scenario::{Input, Scenario};
     use switchyard_api::script::{Role, Script};
     use switchyard_api::session::{BranchId, Session};
 
@@ -176,13 +186,56 @@ mod tests {
         assert!(!player.is_playing());
     }
 
+    fn steps(player: &Player) -> u64 {
+        player.session.borrow().world().steps()
+    }
+
     #[test]
-    fn link_beyond_the_first_batch_opens_and_goes_on_seeking() {
-        let link = RunLink::from_scenario(builtin::scenario("two-choices").unwrap());
+    fn a_link_to_a_far_time_opens_after_one_slice_and_goes_on_seeking() {
         let at = Time(1_000_000_000);
-        let player = Player::open_in_batches(RunLink { at, ..link }, 100).unwrap();
-        assert!(player.view().now < at);
+        let player =
+            Player::open(RunLink { at, ..RunLink::from_scenario(tiny_quantum()) }).unwrap();
+        // The session has taken the few steps of time zero before.
+        assert_eq!(steps(&player), 4 + SLICE_STEPS);
         assert_eq!(player.target_time(), at);
+    }
+
+    #[test]
+    fn an_input_is_refused_while_the_session_is_far_behind_the_pictures() {
+        let mut player = Player::new(tiny_quantum()).unwrap();
+        player.set_records_system(true);
+        player.frame();
+        let at = Time(1_000_000_000);
+        player.seek_gradually(at);
+        let before = steps(&player);
+
+        assert_eq!(player.apply_input(Input::Crash("cpu".to_owned())), Err(still_seeking()));
+        assert_eq!(steps(&player) - before, WAIT_STEPS);
+        assert_eq!(player.session.borrow().inputs(), []);
+        assert_eq!(player.target_time(), at);
+    }
+
+    #[test]
+    fn the_replay_of_a_long_link_begins_when_its_seek_has_arrived() {
+        let mut session = Session::new(builtin::scenario("convoy-fcfs").unwrap()).unwrap();
+        session.seek(Time(20_000_000));
+        let input = session.task_input().unwrap();
+        session.apply_input(input).unwrap();
+        session.seek(Time(30_000_000));
+
+        let link = RunLink::from_session(&session);
+        let [mut at_once, mut gradual] = [Budget::slice(), Budget::of(1)]
+            .map(|mut budget| Player::open_within(link.clone(), &mut budget).unwrap());
+        for player in [&mut at_once, &mut gradual] {
+            player.set_playing(false);
+            player.replay_inputs();
+        }
+        assert!(!gradual.is_playing());
+
+        assert!(gradual.catch_up(|| false));
+        gradual.begin_awaited_replay();
+        assert!(gradual.is_playing());
+        assert_eq!(gradual.view().now, at_once.view().now);
     }
 
     #[test]
@@ -192,10 +245,10 @@ mod tests {
         let scenario = builtin::scenario("single-queue").unwrap().with_script(Role::Queue, slow);
         let mut player = Player::new(scenario).unwrap();
         let at = Time(200_000_000);
-        player.seek(at);
+        player.seek_gradually(at);
         assert!(player.view().now < at);
 
-        player.finish_seek();
+        player.finish_seek().unwrap();
         assert_eq!(player.view().now, at);
     }
 
@@ -229,8 +282,8 @@ mod tests {
             "{version: 1, until: 100s, nodes: [{name: cpu}], workload: [{tasks: [{work: 2s}]}]}";
         for batch in 1..8 {
             let mut player = Player::new(Scenario::parse(text).unwrap()).unwrap();
-            player.seek_within(Time::NEVER, batch);
-            player.finish_seek();
+            player.seek_within(Time::NEVER, &mut Budget::of(batch));
+            player.finish_seek().unwrap();
             assert_eq!(player.view().now, Time(100_000_000), "{batch}");
         }
     }
@@ -244,10 +297,11 @@ mod tests {
         session.apply_input(input).unwrap();
         session.seek(Time(30_000_000));
 
-        let mut player = Player::open_in_batches(RunLink::from_session(&session), 1).unwrap();
+        let mut player =
+            Player::open_within(RunLink::from_session(&session), &mut Budget::of(1)).unwrap();
         assert!(player.is_seeking());
         player.switch_branch(BranchId(0));
-        player.finish_seek();
+        player.finish_seek().unwrap();
         assert_eq!(player.take_divergence(), None);
     }
 }

@@ -5,6 +5,7 @@
 
 use super::Player;
 use super::recording::Recording;
+use crate::budget::{BATCH_STEPS, Budget};
 use crate::frame::{Confirmation, SystemFrame};
 use std::rc::Rc;
 use switchyard_api::clock::Time;
@@ -40,19 +41,18 @@ impl Recordings {
         self.looks_ahead && self.iter().any(Recording::can_look_ahead)
     }
 
-    /// Simulates ahead until `is_out_of_time` returns true. Returns whether a run has just reached
-    /// `playhead` or its end.
-    pub fn look_ahead(&mut self, playhead: Time, is_out_of_time: &mut dyn FnMut() -> bool) -> bool {
+    /// Simulates ahead within `budget`. Returns whether a run has just reached `playhead` or its end.
+    pub fn look_ahead(&mut self, playhead: Time, budget: &mut Budget) -> bool {
         self.iter_mut().find(|recording| recording.can_look_ahead()).is_some_and(|recording| {
             let was_behind = recording.is_behind(playhead);
-            recording.look_ahead(is_out_of_time) || was_behind && !recording.is_behind(playhead)
+            recording.look_ahead(budget) || was_behind && !recording.is_behind(playhead)
         })
     }
 
-    /// Simulates the prepared design until `is_out_of_time` returns true.
-    pub fn prepare(&mut self, is_out_of_time: &mut dyn FnMut() -> bool) {
+    /// Simulates the prepared design within `budget`.
+    pub fn prepare(&mut self, budget: &mut Budget) {
         if let Some(prepared) = self.prepared.as_mut().filter(|prepared| prepared.is_awaited()) {
-            prepared.look_ahead(is_out_of_time);
+            prepared.look_ahead(budget);
         }
     }
 
@@ -129,7 +129,7 @@ impl Player {
     /// Records a system's run ahead of the playhead, however long that takes.
     pub(crate) fn record_ahead(&mut self) {
         self.sync_recordings();
-        while self.recordings.look_ahead(Time::ZERO, &mut || false) {}
+        while self.recordings.look_ahead(Time::ZERO, &mut Budget::unlimited()) {}
     }
 
     pub(super) fn shows_system(&self) -> bool {
@@ -197,17 +197,16 @@ impl Player {
         self.recordings.iter().any(|recording| recording.is_behind(self.playhead()))
     }
 
-    /// Records up to the playhead until `is_out_of_time` returns true. Returns whether all
-    /// recordings have arrived.
-    pub(super) fn catch_up_recordings(&mut self, is_out_of_time: &mut dyn FnMut() -> bool) -> bool {
+    /// Records up to the playhead within `budget`. Returns whether all recordings have arrived.
+    pub(super) fn catch_up_recordings(&mut self, budget: &mut Budget) -> bool {
         self.sync_recordings();
         let playhead = self.playhead();
-        self.recordings.iter_mut().all(|recording| recording.catch_up(playhead, is_out_of_time))
+        self.recordings.iter_mut().all(|recording| recording.catch_up(playhead, budget))
     }
 
     /// Returns the system of the current branch and that of the compared one.
     pub(super) fn system_frames(&mut self) -> [Option<SystemFrame>; 2] {
-        self.catch_up_recordings(&mut || true);
+        self.catch_up_recordings(&mut Budget::of(BATCH_STEPS));
         let now = self.playhead();
         let session = self.session.borrow();
         let Recordings { current, previous, compared, .. } = &mut self.recordings;

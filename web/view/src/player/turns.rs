@@ -3,6 +3,7 @@
 
 use super::Player;
 use super::pace::Pace;
+use crate::budget::Budget;
 use crate::frame::Frame;
 use crate::speed::Speed;
 use std::rc::Rc;
@@ -56,8 +57,8 @@ impl Player {
         if let Some(turn) = &mut self.turn {
             turn.rest_at = None;
             let end = turn.end;
-            self.seek(end);
-            self.catch_up(|| false);
+            self.seek_now(end);
+            self.catch_up_within(&mut Budget::slice());
             self.playing = false;
         }
     }

@@ -2,6 +2,7 @@
 //! same tasks, and with the optimal schedule if that is known.
 
 use super::EVENTS_MAX;
+use crate::budget::{BATCH_STEPS, Budget};
 use crate::effective;
 use crate::text::{Lang, Text, policy_name_by_key};
 use std::rc::Rc;
@@ -19,8 +20,6 @@ use switchyard_api::script::{Role, ScriptError};
 use switchyard_api::session::Session;
 use switchyard_api::view::TaskPhase;
 
-/// The number of steps between two checks of the time budget.
-const BATCH_STEPS: u64 = 1_000;
 /// The maximum number of steps per run. A longer run has no result.
 const STEPS_MAX: u64 = 3_000_000;
 /// The maximum number of bars in a row's Gantt chart. A run with more gets no chart.
@@ -179,8 +178,8 @@ pub struct PolicyComparison {
     pub role: Role,
     /// The rows of the table, starting with the script's.
     pub rows: Vec<Row>,
-    /// The session of the first row without an outcome, and the number of steps that it has run.
-    running: Option<(Session, u64)>,
+    /// The session of the first row without an outcome.
+    running: Option<Session>,
 }
 
 impl PolicyComparison {
@@ -219,16 +218,15 @@ impl PolicyComparison {
     pub fn advance(&mut self, mut is_out_of_time: impl FnMut() -> bool) -> bool {
         while let Some(index) = self.rows.iter().position(|row| row.outcome.is_none()) {
             let scenario = Rc::clone(&self.rows[index].scenario);
-            let start_run = || {
-                Some((Session::with_event_limit(Scenario::clone(&scenario), EVENTS_MAX).ok()?, 0))
-            };
-            let Some((mut session, steps)) = self.running.take().or_else(start_run) else {
+            let start_run =
+                || Session::with_event_limit(Scenario::clone(&scenario), EVENTS_MAX).ok();
+            let Some(mut session) = self.running.take().or_else(start_run) else {
                 // The scenario does not allow this policy.
                 self.rows.remove(index);
                 continue;
             };
 
-            if session.advance(Time::NEVER, BATCH_STEPS) {
+            if Budget::of(BATCH_STEPS).advance(&mut session, Time::NEVER) {
                 let outcome = outcome(&session, self.role);
                 let is_fcfs = self.role == Role::Queue
                     && self.rows[index].policy == ComparedPolicy::Builtin("fcfs");
@@ -240,10 +238,10 @@ impl PolicyComparison {
                     });
                 }
                 self.rows[index].outcome = Some(outcome);
-            } else if steps >= STEPS_MAX {
+            } else if session.world().steps() >= STEPS_MAX {
                 self.rows[index].outcome = Some(Outcome::TooLong);
             } else {
-                self.running = Some((session, steps + BATCH_STEPS));
+                self.running = Some(session);
             }
 
             if is_out_of_time() {

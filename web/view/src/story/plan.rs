@@ -2,6 +2,7 @@
 //! leaves no trace in the reader's session.
 
 use super::file::StoryStep;
+use crate::budget::Budget;
 use crate::frame::Frame;
 use crate::pictures::ClickAction;
 use crate::quorum::{is_participating, reaches_majority, uses_lease_election};
@@ -16,10 +17,8 @@ use switchyard_api::scenario::Step;
 use switchyard_api::session::{AdvanceOutcome, Session, Watch};
 use switchyard_api::view::{ControlView, EntryKind};
 
-/// The number of simulation steps from the start of the run beyond which no step is sought.
-const RUN_STEPS_MAX: u64 = 500_000;
-/// The number of simulation steps between two checks of the time budget.
-const BATCH_STEPS: u64 = 100;
+/// The number of simulation steps after which a step's condition is tested even without an event.
+const TEST_INTERVAL_STEPS: u64 = 100;
 /// The number of most recent tasks among which a step's `point` is sought.
 const SEARCHED_TASKS_MAX: usize = 1_000;
 
@@ -58,36 +57,39 @@ impl Search<'_> {
     pub fn find(&self, run: &Session) -> Result<Option<Stop>, String> {
         let link = RunLink::from_branch(run, Time::ZERO, None);
         let (mut session, _) = link.open().map_err(|problem| problem.message)?;
-        if !self.advance(&mut session, run.now()) {
+        let mut is_out_of_time = self.is_out_of_time;
+        let budget = &mut Budget::wait().or_until(&mut is_out_of_time);
+        if !advance(&mut session, run.now(), budget) {
             return Ok(None);
         }
 
         for Step { at, input } in self.inputs {
-            if !self.advance(&mut session, *at) {
+            if !advance(&mut session, *at, budget) {
                 return Ok(None);
             }
             session.apply_input(input.clone()).map_err(|rejected| rejected.0)?;
         }
-        Ok(self.await_condition(&mut session))
+        Ok(self.await_condition(&mut session, budget))
     }
 
-    fn await_condition(&self, session: &mut Session) -> Option<Stop> {
+    fn await_condition(&self, session: &mut Session, budget: &mut Budget) -> Option<Stop> {
         let deadline = self.patience.map_or(Time::NEVER, |patience| later(session.now(), patience));
         let mut watch = Watch::new(self.step.when.clone());
 
         // The condition must hold once everything that is due at that time has happened.
-        while session.now() <= deadline && self.advance(session, session.now()) {
+        while session.now() <= deadline && advance(session, session.now(), budget) {
             if !self.holds(session) {
-                if session.advance_until(deadline, BATCH_STEPS, &mut watch)
-                    == AdvanceOutcome::Arrived
-                {
+                let before = session.world().steps();
+                let outcome = session.advance_until(deadline, TEST_INTERVAL_STEPS, &mut watch);
+                budget.spend(session.world().steps().saturating_sub(before));
+                if outcome == AdvanceOutcome::Arrived {
                     return None;
                 }
                 continue;
             }
 
             let to = later(session.now(), self.step.after);
-            if !self.advance(session, to) {
+            if !advance(session, to, budget) {
                 return None;
             }
             // A sentence waits for everything that it names.
@@ -95,6 +97,7 @@ impl Search<'_> {
                 return Some(stop);
             }
             session.step()?;
+            budget.spend(1);
         }
         None
     }
@@ -108,22 +111,13 @@ impl Search<'_> {
         }
         self.step.when.as_ref().is_none_or(|when| when.holds(session.world(), latest))
     }
+}
 
-    /// Advances to `to` or to the end of the run, but never backwards. Returns whether the limits
-    /// allowed that.
-    fn advance(&self, session: &mut Session, to: Time) -> bool {
-        let to = to.min(session.until()).max(session.now());
-        while self.may_work(session) {
-            if session.advance(to, BATCH_STEPS) {
-                return true;
-            }
-        }
-        false
-    }
-
-    fn may_work(&self, session: &Session) -> bool {
-        session.world().steps() < RUN_STEPS_MAX && !(self.is_out_of_time)()
-    }
+/// Advances to `to` or to the end of the run, but never backwards. Returns whether `budget` allowed
+/// that.
+fn advance(session: &mut Session, to: Time, budget: &mut Budget) -> bool {
+    let to = to.min(session.until()).max(session.now());
+    !budget.is_spent() && budget.advance(session, to)
 }
 
 /// Returns the time `delay` after `at`. Delays come from files, and may be huge.

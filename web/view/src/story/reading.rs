@@ -422,7 +422,7 @@ impl Reading {
         let mut delayed = Vec::new();
         for step in inputs {
             let now = player.session().borrow().now();
-            player.seek(step.at.max(now));
+            player.seek_now(step.at.max(now));
             // The search has made the same input in the same state.
             _ = player.apply_input(step.input.clone());
             if step.at <= start {
@@ -431,7 +431,7 @@ impl Reading {
                 delayed.push(step);
             }
         }
-        player.seek(start);
+        player.seek_now(start);
 
         (self.input_count, self.revision) = history_of(player);
         self.pending = Some(delayed);

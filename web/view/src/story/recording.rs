@@ -78,6 +78,8 @@ impl Recording {
         run_link.at = self.last_time().unwrap_or_default();
         let mut player = Player::open(run_link)?;
         player.set_playing(false);
+        // A longer run than a story can have arrives gradually.
+        let _ = player.finish_seek();
         Ok(player)
     }
 

@@ -5,6 +5,7 @@ mod protocols;
 use super::message::is_call;
 use super::raft::vote_reason;
 use super::{drop_text, event_headline, message_name, site_name};
+use crate::budget::SLICE_STEPS;
 use crate::frame::Frame;
 use crate::numbers::format_duration;
 use crate::text::{Lang, Text};
@@ -17,8 +18,6 @@ use switchyard_text::capitalised;
 
 /// The maximum number of events that explain a verdict.
 const REASONS_MAX: usize = 2;
-/// The maximum number of simulation steps until a message is handled, as in a prediction.
-const STEPS_MAX: usize = 50_000;
 
 /// A delivery between two control nodes that is on record, such as one of a counterexample.
 pub struct RecordedDelivery<'a> {
@@ -297,7 +296,7 @@ fn awaits_disk(frame: &Frame, message: &MessageView) -> bool {
     world.set_expects_input(true);
 
     let mut has_arrived = false;
-    for _ in 0..STEPS_MAX {
+    for _ in 0..SLICE_STEPS {
         if !world.step(&mut ()) {
             break;
         }
