@@ -24,6 +24,7 @@ pub mod script;
 // Incremental updates of SVG elements in the DOM.
 pub mod reconcile;
 pub mod drawing;
+pub mod gradual;
 pub mod plot;
 pub mod animation_frame;
 pub mod fault_bars;

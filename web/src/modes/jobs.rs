@@ -5,6 +5,7 @@ mod clock;
 mod draft;
 mod input;
 mod practice;
+mod solutions;
 mod state;
 mod view;
 
@@ -12,12 +13,13 @@ pub use practice::PracticeRequest;
 pub use state::{JobsRequest, SettingField};
 
 use crate::address;
-use crate::page::{Common, Effect, Mode, Opened, Opening, Response};
+use crate::page::{Answer, Common, Effect, Mode, Opened, Opening, Response, Timer};
 use crate::state::mode::{ModeFacts, ModeRequest};
 use crate::state::present::PresentRequest;
 use crate::state::{Banner, Command, Dialog, Scene, SelectedItem};
 use clock::Origin;
-use state::{JobTable, RESUME_PERIODIC};
+use solutions::Outcome;
+use state::{JobTable, RESUME_PERIODIC, Screen};
 use switchyard_api::clock::Time;
 use switchyard_api::export::tab_separated;
 use switchyard_api::jobs::periodic;
@@ -89,11 +91,15 @@ pub fn open(opening: Opening, common: &mut Common) -> Opened {
     Opened::mode(table)
 }
 
-/// Returns a player that is paused at the end of `scenario`.
+/// Returns a player that is paused at the end of `scenario`, or at its start if the jobs take too
+/// many turns.
 fn finished_run(scenario: Scenario) -> Option<Player> {
     let mut player = Player::new(scenario).ok()?;
     player.set_playing(false);
-    player.seek(Time::NEVER);
+    player.seek_gradually(Time::NEVER);
+    if player.is_seeking() {
+        player.seek_gradually(Time::ZERO);
+    }
     Some(player)
 }
 
@@ -119,6 +125,11 @@ impl Mode for JobTable {
         let Some(request) = request.get() else { return Response::Unchanged };
         if matches!(request, JobsRequest::Close | JobsRequest::Copy)
             && let Some(reason) = self.reason_against_run(common)
+        {
+            return Response::Refused(reason);
+        }
+        if request == JobsRequest::Copy
+            && let Some(reason) = self.reason_against_results(common)
         {
             return Response::Refused(reason);
         }
@@ -163,15 +174,40 @@ impl Mode for JobTable {
             return Response::Refused(reason);
         }
 
+        if *command == Command::ToggleDialog(Dialog::Export)
+            && let Some(reason) = self.reason_against_results(common)
+        {
+            return Response::Refused(reason);
+        }
+
         match command {
             _ if closes => self.close(common),
             Command::Present(PresentRequest::Begin) => {
                 self.leave_for_run(common);
                 // The run is positioned at its end.
-                common.player.seek(Time::ZERO);
+                common.player.seek_gradually(Time::ZERO);
                 Response::GiveWay
             }
             _ => Response::Pass,
+        }
+    }
+
+    /// Asks for a frame, before which the next slice of the solutions is simulated.
+    fn on_answer(&mut self, answer: &Answer, _: &mut Common) -> Response {
+        if matches!(answer, Answer::Timer(Timer::Slice)) && !self.solutions.is_complete() {
+            Response::Done
+        } else {
+            Response::Pass
+        }
+    }
+
+    fn before_frame(&mut self, common: &mut Common) {
+        if self.screen() != Screen::Jobs {
+            return;
+        }
+        self.solutions.advance(self.job_set().0, self.method);
+        if !self.solutions.is_complete() {
+            common.ask(Effect::StartTimer(Timer::Slice, 0));
         }
     }
 
@@ -248,6 +284,13 @@ impl JobTable {
             return None;
         }
         self.describe_missing_input(common.ui.lang)
+    }
+
+    /// Returns the reason why the jobs have no results, although their run can be played and shared.
+    fn reason_against_results(&self, common: &Common) -> Option<String> {
+        let is_too_long = self.solutions.outcome(self.method) == Some(&Outcome::TooManyTurns);
+        (is_too_long && self.screen() == Screen::Jobs)
+            .then(|| common.translate(Text::JobsTooManyTurns).to_owned())
     }
 
     /// Closes the table, and plays its jobs.

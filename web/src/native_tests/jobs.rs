@@ -414,3 +414,45 @@ fn a_rule_that_cannot_be_read_is_asked_for_before_the_answer() {
     assert!(browser.tab().clipboard.contains("P3"));
     assert_eq!(answer(&browser), ("rr", vec![4, 3, 5]));
 }
+
+/// Returns a browser whose table has jobs that take millions of turns under round robin.
+fn table_with_too_many_turns() -> Browser {
+    let mut browser = type_table(&["A 0 8000000", "B 0 4000000", "C 0 9000000"]);
+    choose_method(&mut browser, "rr");
+    browser
+}
+
+#[test]
+fn jobs_with_too_many_turns_are_simulated_for_one_slice_also_after_a_return() {
+    // With a quantum of 3 s, a step simulates at most that long.
+    let slice_end = Time(3_000_000 * switchyard_view::budget::SLICE_STEPS);
+    let check = |browser: &mut Browser| {
+        browser.animate(100);
+        let player = &browser.common().player;
+        assert_eq!(browser.scenario().policies.queue.key(), "round_robin");
+        assert!(player.session().borrow().simulated_until() <= slice_end);
+        assert_eq!(player.target_time(), Time::ZERO);
+    };
+
+    let mut browser = table_with_too_many_turns();
+    check(&mut browser);
+    browser.wait();
+    browser.reload();
+    check(&mut browser);
+    browser.open_tab("play/#jobs");
+    check(&mut browser);
+}
+
+#[test]
+fn jobs_with_too_many_turns_have_no_results_but_can_be_watched() {
+    let mut browser = table_with_too_many_turns();
+    for command in [Command::to_mode(JobsRequest::Copy), Command::ToggleDialog(Dialog::Export)] {
+        browser.send(Command::ShowToast(""));
+        browser.send(command);
+        assert!(browser.ui().toast.as_ref().unwrap().contains("too many turns"));
+    }
+    assert_eq!((browser.ui().dialog, &*browser.tab().clipboard), (Dialog::None, ""));
+
+    browser.request(JobsRequest::Close);
+    assert!(browser.common().player.is_playing());
+}

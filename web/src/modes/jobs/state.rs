@@ -7,7 +7,9 @@ pub use question::{Demands, chart_request};
 
 use super::clock;
 use super::practice::{Practice, PracticeRequest};
+use super::solutions::Solutions;
 use question::DEFAULT_METHOD;
+use std::rc::Rc;
 use switchyard_api::clock::Duration;
 use switchyard_api::jobs::periodic::{Plan, Policy};
 use switchyard_api::jobs::question::{Question, RuleKind};
@@ -15,9 +17,15 @@ use switchyard_api::jobs::table::{self, Column, Grid, Meaning, Row};
 use switchyard_api::jobs::{FeedbackLevel, JOBS_MAX, JobSet, SchedulingMethod, Settings, practice};
 use switchyard_api::pasting::{Placement, RowLinks, Target};
 use switchyard_api::scenario::{AdmissionOrder, Multiprogramming, Scenario};
+use switchyard_text::{Language, selected_language};
 
 /// The address of the periodic tasks that were last shown, or else of an example.
 pub const RESUME_PERIODIC: &str = "periodic&resume";
+
+/// The numbers of lines and of words beyond which a pasted text is not read. A full table has
+/// fewer of one or the other, whether it has a job or a cell in each line.
+const PASTED_LINES_MAX: usize = 2 * JOBS_MAX;
+const PASTED_WORDS_MAX: usize = 20 * JOBS_MAX;
 
 /// The editable job table and its scheduling settings.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -44,6 +52,8 @@ pub struct JobTable {
     pub demands: Demands,
     /// Whether the last request pasted cells for which the table has no room.
     pub has_overflowed: bool,
+    /// The schedules of the jobs, which are brought up to date before each frame.
+    pub solutions: Solutions,
 }
 
 /// A pasted text as it was understood.
@@ -51,6 +61,8 @@ pub struct JobTable {
 pub struct Pasted {
     /// The cells and their meanings.
     pub grid: Grid,
+    /// The question that `grid` holds, and the language of its notes.
+    question: (Rc<Question>, Language),
     /// The lines from which the table's rows were read.
     links: RowLinks,
     /// Whether the text has replaced the table, and so has brought its own rules.
@@ -61,8 +73,9 @@ pub struct Pasted {
 
 impl Pasted {
     /// Returns the question, with the notes on its jobs in the page's language.
-    pub fn question(&self) -> Question {
-        Question::from_grid(&self.grid)
+    pub fn question(&self) -> Rc<Question> {
+        let (question, lang) = &self.question;
+        if *lang == selected_language() { Rc::clone(question) } else { read_question(&self.grid).0 }
     }
 
     /// Returns whether the page has no room for all jobs.
@@ -228,6 +241,7 @@ impl JobTable {
             pasted: None,
             demands: Demands::default(),
             has_overflowed: false,
+            solutions: Solutions::default(),
         }
     }
 
@@ -406,12 +420,14 @@ impl JobTable {
     }
 
     fn paste(&mut self, row: usize, column: Column, text: &str) {
+        let (text, rest) = split_off_excess(text);
+        self.has_overflowed = !rest.trim().is_empty();
         let grid = table::read_grid(text);
         let is_blank = self.rows.is_empty() || self.rows == Self::example().rows;
         let target = Target { row, column: column.index(), is_blank };
         let (first_row, is_whole) = match Placement::new(text, &grid, target) {
             Placement::Cells(block) => {
-                self.has_overflowed = !block.fill(&mut self.rows, JOBS_MAX);
+                self.has_overflowed |= !block.fill(&mut self.rows, JOBS_MAX);
                 return;
             }
             Placement::Rows(first_row) => (first_row, false),
@@ -423,7 +439,9 @@ impl JobTable {
 
         let follows_numbers =
             !self.rows.is_empty() && clock::Origin::from_rows(&self.rows).is_none();
-        let mut pasted = Pasted { grid, links: RowLinks::default(), is_whole, follows_numbers };
+        let question = read_question(&grid);
+        let mut pasted =
+            Pasted { grid, question, links: RowLinks::default(), is_whole, follows_numbers };
         let question = pasted.question();
         pasted.links =
             RowLinks::new(&mut self.rows, first_row, &pasted.grid, &pasted.rows(&question));
@@ -438,6 +456,7 @@ impl JobTable {
         let Some(pasted) = &mut self.pasted else { return };
         let old = pasted.question();
         correct(&mut pasted.grid);
+        pasted.question = read_question(&pasted.grid);
         let new = pasted.question();
 
         let reading = pasted.rows(&new);
@@ -469,6 +488,24 @@ impl JobTable {
             self.rows.resize(index + 1, Row::default());
         }
     }
+}
+
+fn read_question(grid: &Grid) -> (Rc<Question>, Language) {
+    (Rc::new(Question::from_grid(grid)), selected_language())
+}
+
+/// Splits a pasted `text` into the lines that are read and the rest, for which no table has room.
+fn split_off_excess(text: &str) -> (&str, &str) {
+    let mut length = 0;
+    let mut word_count = 0;
+    for (index, line) in text.split_inclusive('\n').enumerate() {
+        if index >= PASTED_LINES_MAX && word_count >= PASTED_WORDS_MAX {
+            break;
+        }
+        length += line.len();
+        word_count += line.split([' ', '\t', ',', ';']).filter(|it| !it.trim().is_empty()).count();
+    }
+    text.split_at(length)
 }
 
 fn is_periodic_address(fragment: &str) -> bool {
@@ -511,6 +548,21 @@ mod tests {
         assert!(jobs.change(JobsRequest::ChooseMeaning(2, Meaning::Priority)));
         assert!(jobs.change(JobsRequest::SkipRow(1, false)));
         assert_eq!(jobs.rows, [["A", "0", "4", "2", ""], ["Sum", "0", "3", "1", ""]]);
+    }
+
+    #[test]
+    fn only_the_start_of_a_huge_paste_is_read() {
+        let row = "P1 0 8 3\n";
+        let text = row.repeat(10_000);
+        let (read, rest) = split_off_excess(&text);
+        assert_eq!(read, row.repeat(1_000));
+        assert_eq!(rest, row.repeat(9_000));
+    }
+
+    #[test]
+    fn a_full_table_with_a_cell_in_each_line_is_read_whole() {
+        let text = "P1\n\n0\n\n8\n\n3\n\n20\n\n".repeat(JOBS_MAX);
+        assert_eq!(split_off_excess(&text), (&*text, ""));
     }
 
     #[test]

@@ -106,40 +106,30 @@ pub fn jobs(scene: &Scene, jobs: &JobTable) -> Html {
 fn solution_view(scene: &Scene, jobs: &JobTable) -> Html {
     let (set, row_indices) = jobs.job_set();
     let lang = scene.ui.lang;
-    let mut solutions = Vec::new();
-    let mut obstacle = jobs.describe_missing_input(lang);
-    for method in SchedulingMethod::ALL {
-        if method.applies_to(&set.jobs) {
-            let solution = solve(&set, method, lang);
-            if let Err(reason) = &solution
-                && method == jobs.method
-            {
-                obstacle.get_or_insert_with(|| reason.clone());
-            }
-            solutions.push((method, solution.ok()));
-        } else if method == jobs.method {
-            // The chosen method keeps its button while it waits for its column.
-            solutions.push((method, None));
-        }
-    }
-    let chosen = solutions
-        .iter()
-        .find(|(method, _)| *method == jobs.method)
-        .and_then(|(_, solution)| solution.as_ref());
+    // The chosen method keeps its button while it waits for its column.
+    let solutions: Vec<_> = SchedulingMethod::ALL
+        .into_iter()
+        .filter(|method| method.applies_to(&set.jobs) || *method == jobs.method)
+        .map(|method| (method, jobs.solutions.solution(method)))
+        .collect();
+    let chosen = jobs.solutions.solution(jobs.method);
+    let obstacle = jobs
+        .describe_missing_input(lang)
+        .or_else(|| jobs.solutions.describe_obstacle(jobs.method, lang));
 
     let end = solutions
         .iter()
-        .filter_map(|(_, solution)| Some(solution.as_ref()?.schedule.end()))
+        .filter_map(|(_, solution)| Some((*solution)?.schedule.end()))
         .max()
         .unwrap_or_default();
     let axis = Axis::new(set.first_arrival(), end);
 
-    let pasted = jobs.pasted.as_ref().map(|pasted| (pasted, pasted.question().table));
+    let pasted = jobs.pasted.as_ref().map(|pasted| (pasted, pasted.question()));
     // The chart leaves out a row without a burst.
     let is_partial = set.jobs.len() < jobs.rows.len();
-    let is_guessed = pasted
-        .as_ref()
-        .is_some_and(|(pasted, table)| table.has_doubts || pasted.is_truncated() || is_partial);
+    let is_guessed = pasted.as_ref().is_some_and(|(pasted, question)| {
+        question.table.has_doubts || pasted.is_truncated() || is_partial
+    });
     // The results keep their space, so that the settings below them stay under the user's finger.
     let is_withheld = jobs.describe_unreadable(lang).is_some();
     let origin = Origin::from_rows(&jobs.rows);
@@ -147,8 +137,8 @@ fn solution_view(scene: &Scene, jobs: &JobTable) -> Html {
     html! {
         <>
             { overview::overview(scene, jobs, &set, &row_indices, &solutions, obstacle, is_guessed) }
-            if let Some((pasted, table)) = &pasted {
-                { pasted::pasted(scene, pasted, table) }
+            if let Some((pasted, question)) = &pasted {
+                { pasted::pasted(scene, pasted, &question.table) }
             }
             <div class="jobs-given">
                 { grid::grid(scene, jobs) }
@@ -168,15 +158,6 @@ fn solution_view(scene: &Scene, jobs: &JobTable) -> Html {
             }
         </>
     }
-}
-
-/// Returns the schedule of `set` under `method`, or the reason why it has none.
-fn solve(set: &JobSet, method: SchedulingMethod, lang: Lang) -> Result<Solution, String> {
-    if let Some(conflict) = set.conflict(method, lang) {
-        return Err(conflict.to_owned());
-    }
-    let solution = set.solve(method).map_err(|problem| problem.to_string())?;
-    solution.ok_or_else(|| lang.translate(Text::JobsTooManyTurns).to_owned())
 }
 
 fn button(scene: &Scene, id: &'static str, label: Text, command: Command) -> Html {
@@ -262,24 +243,26 @@ fn comparison_table(
     jobs: &JobTable,
     set: &JobSet,
     row_indices: &[usize],
-    solutions: &[(SchedulingMethod, Option<Solution>)],
+    solutions: &[(SchedulingMethod, Option<&Solution>)],
     axis: &Axis,
 ) -> Html {
     let mean_waiting = |solution: &Solution| solution.schedule.mean(|job| job.waiting);
     let min_waiting = solutions
         .iter()
-        .filter_map(|(_, solution)| solution.as_ref().map(mean_waiting))
+        .filter_map(|(_, solution)| solution.map(mean_waiting))
         .fold(f64::MAX, f64::min);
+    let is_complete = jobs.solutions.is_complete();
 
-    let row = |(method, solution): &(SchedulingMethod, Option<Solution>)| {
+    let row = |(method, solution): &(SchedulingMethod, Option<&Solution>)| {
         let [name, full_name] = short_and_full_name(*method);
         let current = *method == jobs.method;
-        let schedule = solution.as_ref().map(|solution| &solution.schedule);
+        let schedule = solution.map(|solution| &solution.schedule);
         let mean = |metric: Metric| {
-            schedule.map_or(NO_VALUE.to_owned(), |schedule| metric.format_mean(set, schedule))
+            let missing = if jobs.solutions.is_pending(*method) { "…" } else { NO_VALUE };
+            schedule.map_or(missing.to_owned(), |schedule| metric.format_mean(set, schedule))
         };
-        let best =
-            solution.as_ref().is_some_and(|solution| mean_waiting(solution) <= min_waiting + 1e-9);
+        let best = is_complete
+            && solution.is_some_and(|solution| mean_waiting(solution) <= min_waiting + 1e-9);
         // The row also takes the clicks of its button, which serves the keyboard.
         let choose = scene.command_callback(Command::to_mode(JobsRequest::ChooseMethod(*method)));
         let key = method.key();
@@ -303,7 +286,7 @@ fn comparison_table(
     };
 
     html! {
-        <table class="jobs-table jobs-compare">
+        <table class="jobs-table jobs-compare" aria-busy={(!is_complete).then_some("true")}>
             <caption><strong>{ scene.translate(Text::JobsCompare) }</strong><span class="soft">{ scene.translate(Text::JobsCompareHint) }</span></caption>
             { chart::table_head(scene, set, None) }
             <tbody>{ for solutions.iter().map(row) }</tbody>
@@ -314,7 +297,7 @@ fn comparison_table(
 /// Returns the cells of the results: the headings, a row for each job, and the averages.
 pub fn result_rows(lang: Lang, jobs: &JobTable) -> Option<Vec<Vec<String>>> {
     let (set, _) = jobs.job_set();
-    let schedule = solve(&set, jobs.method, lang).ok()?.schedule;
+    let schedule = &jobs.solutions.solution(jobs.method)?.schedule;
     let translate = |text| lang.translate(text).to_owned();
 
     let head = [Text::JobsJob, Text::JobsArrival, Text::JobsBurst, Text::JobsEnd].map(translate);
@@ -327,7 +310,7 @@ pub fn result_rows(lang: Lang, jobs: &JobTable) -> Option<Vec<Vec<String>>> {
     }
 
     let mut means = vec![translate(Text::JobsAverage), String::new(), String::new(), String::new()];
-    means.extend(Metric::ALL.map(|metric| metric.format_mean(&set, &schedule)));
+    means.extend(Metric::ALL.map(|metric| metric.format_mean(&set, schedule)));
     rows.push(means);
     Some(rows)
 }

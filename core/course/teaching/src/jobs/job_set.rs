@@ -279,10 +279,11 @@ impl JobSet {
     /// Returns an error if a job is invalid in a scenario, with the path of the invalid value.
     pub fn solve(&self, method: SchedulingMethod) -> Result<Option<Solution>, Problem> {
         let mut session = Session::new(self.scenario(method))?;
-        if !session.advance(Time::NEVER, STEPS_MAX) {
-            return Ok(None);
-        }
+        Ok(session.advance(Time::NEVER, STEPS_MAX).then(|| self.solution(&session)))
+    }
 
+    /// Reads the solution from `session`, which has run a [`Self::scenario`] to its end.
+    pub fn solution(&self, session: &Session) -> Solution {
         let order = self.job_indices_by_task();
         let mut bars = Vec::<GanttBar>::new();
         let mut io = Vec::new();
@@ -317,6 +318,6 @@ impl JobSet {
                 admitted[order[task.index()]] = event.at;
             }
         }
-        Ok(Some(Solution { schedule: Schedule { times: times.collect(), bars }, io, admitted }))
+        Solution { schedule: Schedule { times: times.collect(), bars }, io, admitted }
     }
 }

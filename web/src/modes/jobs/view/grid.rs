@@ -6,6 +6,7 @@ use crate::modes::jobs::draft;
 use crate::modes::jobs::input::column_label;
 use crate::modes::jobs::state::{JobTable, JobsRequest};
 use crate::state::{Command, Scene, filter_callback};
+use crate::widgets::gradual::gradual;
 use crate::widgets::icons::icon;
 use switchyard_api::clock::Time;
 use switchyard_api::jobs::JOBS_MAX;
@@ -77,7 +78,7 @@ pub(super) fn grid(scene: &Scene, jobs: &JobTable) -> Html {
                     { for Column::ALL.map(|column| html! { <th key={column.index()} scope="col">{ scene.translate(column_label(column, jobs.method)) }</th> }) }
                     <td></td>
                 </tr></thead>
-                <tbody>{ for (0..rows).map(row) }</tbody>
+                <tbody>{ gradual((0..rows).map(row)) }</tbody>
             </table>
             <p class={classes!("jobs-hint", first_error.as_ref().map(|_| "bad"))} role="status" data-testid="jobs-hint">
                 { first_error.unwrap_or(hint) }

@@ -17,7 +17,7 @@ pub(super) fn overview(
     jobs: &JobTable,
     set: &JobSet,
     row_indices: &[usize],
-    solutions: &[(SchedulingMethod, Option<Solution>)],
+    solutions: &[(SchedulingMethod, Option<&Solution>)],
     obstacle: Option<String>,
     is_guessed: bool,
 ) -> Html {

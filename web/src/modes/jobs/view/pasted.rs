@@ -3,6 +3,7 @@
 
 use crate::modes::jobs::state::{JobsRequest, Pasted};
 use crate::state::{Command, Scene, filter_callback};
+use crate::widgets::gradual::gradual;
 use crate::widgets::setting::select;
 use switchyard_api::jobs::JOBS_MAX;
 use switchyard_api::jobs::table::{GridColumn, GridRow, MEANINGS, PastedTable, meaning_name};
@@ -31,7 +32,7 @@ pub(super) fn pasted(scene: &Scene, pasted: &Pasted, table: &PastedTable) -> Htm
                         <th scope="col">{ scene.translate(Text::JobsPastedUse) }</th>
                         { for columns.iter().enumerate().map(|(index, column)| heading(scene, index, column)) }
                     </tr></thead>
-                    <tbody>{ for rows.map(|(index, line)| row(scene, index, line, columns.len())) }</tbody>
+                    <tbody>{ gradual(rows.map(|(index, line)| row(scene, index, line, columns.len()))) }</tbody>
                 </table>
             </div>
             <div class="pasted-notes">
