@@ -24,6 +24,7 @@ mod stories;
 mod scheduling_sandbox;
 mod beat;
 mod jobs;
+mod blocking; // The longest task on the main thread.
 mod opening;
 mod loading;
 mod small_program;
