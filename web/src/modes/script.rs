@@ -93,7 +93,7 @@ fn open_on_scenario(
     }
 
     common.end_race();
-    common.player.seek(at);
+    common.player.seek_gradually(at);
     common.player.set_playing(false);
     common.ui_mut().exercise = None;
     Some(EditorState::for_role(role, common))
@@ -310,7 +310,7 @@ impl EditorState {
         };
         let Some(code_rules) = exercise.assignment.coding() else { return };
         self.report_error(rerun_to_current_time(code_rules.scenario(&script, seed), common));
-        common.player.seek(Time::NEVER);
+        common.player.seek_gradually(Time::NEVER);
         common.player.set_playing(false);
         common.ask(Effect::FocusSoon("stage"));
     }
@@ -346,7 +346,7 @@ fn rerun_to_current_time(scenario: Scenario, common: &mut Common) -> Result<(), 
     if let Some(speed) = speed {
         player.set_speed(speed);
     }
-    player.seek(at);
+    player.seek_gradually(at);
     player.set_playing(was_playing);
     common.note_revision();
     Ok(())

@@ -22,8 +22,6 @@ use yew::Callback;
 
 /// Time for which a toast is shown, in milliseconds.
 const TOAST_DURATION_MS: u32 = 2_600;
-/// Time limit for finding a step of a story, in milliseconds.
-const STORY_SEARCH_LIMIT_MS: f64 = 4_000.0;
 
 impl Common {
     pub(super) fn new(
@@ -164,7 +162,7 @@ impl Common {
 
     /// Calls `action` with the limits for a move in a story that begins now.
     pub fn with_story_limits(&mut self, action: &mut dyn FnMut(&mut Self, Limits)) {
-        let is_out_of_time = &self.device.deadline(STORY_SEARCH_LIMIT_MS);
+        let is_out_of_time = &self.device.deadline(switchyard_view::budget::WAIT_MS);
         action(self, Limits { reduced_motion: self.device.prefers_reduced_motion, is_out_of_time });
     }
 }

@@ -167,7 +167,9 @@ impl Common {
 
     /// Copies a link to the state.
     pub(super) fn share(&mut self) {
-        self.player.reach_playhead();
+        if let Err(rejected) = self.player.reach_playhead() {
+            return self.report_rejection(Err(rejected));
+        }
         let fragment = match self.write_address() {
             Ok(fragment) => fragment,
             Err(length) => {
@@ -197,10 +199,6 @@ impl Common {
 
     /// Returns the fragment that reopens the state, or the length of a link that is too long.
     fn fragment(&mut self) -> Result<String, usize> {
-        // Finishing a long seek here would block the page.
-        if !self.player.is_seeking() {
-            self.player.reach_playhead();
-        }
         if let Some(fragment) = &self.ui.mode.fragment {
             return Ok(fragment.clone());
         }

@@ -290,13 +290,13 @@ impl Page {
                 // Pause and seek synchronously, so that the reply contains the state at the
                 // requested time.
                 common.player.set_playing(false);
-                common.player.seek(to);
-                common.player.finish_seek();
+                common.player.seek_gradually(to);
+                common.player.finish_seek().map_err(|rejected| rejected.0)?;
             }
             HostCommand::Reset => {
                 common.embedding.variant = None;
                 self.execute(Command::Reset);
-                self.common.player.finish_seek();
+                self.common.player.finish_seek().map_err(|rejected| rejected.0)?;
             }
             HostCommand::LoadVariant(link) => common.program.load_variant(link, common)?,
             HostCommand::ApplyInput(input) if common.ui.mode.turns.is_some() => {
@@ -306,8 +306,8 @@ impl Page {
                 }
             }
             HostCommand::ApplyInput(input) => {
-                // A scripted run may still be on its way to the time at which the figure opens.
-                common.player.finish_seek();
+                // A long run may still be on its way to the time at which the figure opens.
+                common.player.finish_seek().map_err(|rejected| rejected.0)?;
                 common.player.apply_input(*input).map_err(|rejected| rejected.0)?;
             }
         }

@@ -8,9 +8,6 @@ use crate::state::{Dialog, Direction, Pane};
 use switchyard_view::text::Text;
 use switchyard_view::theme::Theme;
 
-/// Time limit for finding the next cue (a point at which the presentation pauses), in milliseconds.
-const CUE_SEARCH_LIMIT_MS: f64 = 2_000.0;
-
 impl Common {
     pub(super) fn on_presentation_request(&mut self, request: PresentRequest) {
         let presentation = self.ui.presentation;
@@ -64,9 +61,11 @@ impl Common {
         match direction {
             Direction::Back => self.player.back_to_cue(),
             Direction::Forward => {
-                let is_out_of_time = self.device.deadline(CUE_SEARCH_LIMIT_MS);
+                let is_out_of_time = self.device.deadline(switchyard_view::budget::WAIT_MS);
                 if !self.player.play_to_cue(self.device.prefers_reduced_motion, is_out_of_time) {
-                    self.show_toast(self.translate(Text::NoMoreEvents));
+                    let is_over = self.frame.view.over;
+                    let text = if is_over { Text::NoMoreEvents } else { Text::NoCueNearby };
+                    self.show_toast(self.translate(text));
                 }
             }
         }

@@ -112,7 +112,7 @@ impl Common {
                 // The step includes everything that is due at this time.
                 self.player.set_playing(false);
                 let now = self.player.playhead();
-                self.player.seek(now);
+                self.player.seek_now(now);
                 recording.add_step(&self.player.session().borrow());
                 self.next_focus = Some("recorder-say");
             }

@@ -11,9 +11,6 @@ use switchyard_api::trace::Site;
 use switchyard_view::text::Text;
 use switchyard_view::{timeline, wording};
 
-/// Time limit for finding the target event of a jump, in milliseconds.
-const JUMP_SEARCH_LIMIT_MS: f64 = 2_500.0;
-
 impl Common {
     /// Switches to `branch`, and restarts the race (the side-by-side comparison of policies) if one
     /// is open.
@@ -46,7 +43,7 @@ impl Common {
     }
 
     pub(super) fn jump_to_event(&mut self, kind: EventCategory, direction: Direction) {
-        let is_out_of_time = self.device.deadline(JUMP_SEARCH_LIMIT_MS);
+        let is_out_of_time = self.device.deadline(switchyard_view::budget::WAIT_MS);
         match self.player.jump_to_event(kind, direction == Direction::Forward, is_out_of_time) {
             Some(seq) => self.select_event(seq),
             None => self.show_toast(
@@ -100,7 +97,7 @@ impl Common {
         self.player.set_playing(false);
         let at = self.player.session().borrow().trace().get(seq).map(|event| event.at);
         if let Some(at) = at {
-            self.player.seek(at);
+            self.player.seek_now(at);
             self.select_event(seq);
         }
     }

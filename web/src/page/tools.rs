@@ -174,7 +174,7 @@ impl Common {
         if self.begin_scenario(Ok(scenario), "")
             && let Some(at) = at
         {
-            self.player.seek(at);
+            self.player.seek_gradually(at);
             self.player.set_playing(false);
         }
     }

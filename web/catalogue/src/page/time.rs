@@ -128,6 +128,7 @@ MarkResult: "result", "结果";
     AtStart: "Already at the start", "已经在开头";
     AtEnd: "Already at the end", "已经在末尾";
     NoMoreEvents: "Nothing more will happen", "不会再有事件发生";
+    NoCueNearby: "No key moment comes soon. Play on to go further.", "近期没有关键时刻，请继续播放。";
     FastestAlready: "This is the fastest", "已是最快";
     SlowestAlready: "This is the slowest", "已是最慢";
 

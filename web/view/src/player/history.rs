@@ -1,7 +1,8 @@
 //! The history of the player, which plays back a run: undo and redo, branches (alternative
 //! histories), stop conditions, and jumps to events.
 
-use super::{BATCH_STEPS, Player, STOP_CONDITION_BYTES_MAX, STOP_CONDITIONS_MAX, sandbox};
+use super::{Player, STOP_CONDITION_BYTES_MAX, STOP_CONDITIONS_MAX, sandbox};
+use crate::budget::Budget;
 use crate::speed::TimeRemainder;
 use switchyard_api::clock::{Duration, Time};
 use switchyard_api::ids::Seq;
@@ -129,14 +130,14 @@ impl Player {
     }
 
     /// Jumps to the next or previous event of `kind`, and pauses. Returns `None` if there is none,
-    /// or if none was found before `is_out_of_time` returned true.
+    /// or if none was found within [`Budget::wait`] or before `is_out_of_time` returned true.
     pub fn jump_to_event(
         &mut self,
         kind: EventCategory,
         forward: bool,
         mut is_out_of_time: impl FnMut() -> bool,
     ) -> Option<Seq> {
-        self.reach_playhead();
+        self.reach_playhead().ok()?;
         self.playing = false;
         self.seek_target = None;
         self.carry = TimeRemainder::default();
@@ -154,15 +155,15 @@ impl Player {
         let start_time = session.now();
         let start_hash = session.fingerprint().value();
         let mut watch = Watch::new([Predicate::on_event(kind)]);
-        loop {
-            match session.advance_until(Time::NEVER, BATCH_STEPS, &mut watch) {
-                AdvanceOutcome::Stopped(hit) => return Some(hit.event),
-                AdvanceOutcome::Paused if !is_out_of_time() => {}
-                _ => break,
-            }
+        let mut budget = Budget::wait().or_until(&mut is_out_of_time);
+        if let AdvanceOutcome::Stopped(hit) =
+            budget.advance_until(&mut session, Time::NEVER, &mut watch)
+        {
+            return Some(hit.event);
         }
-        session.seek(start_time);
-        session.seek_fingerprint(start_hash);
+        if Budget::wait().advance(&mut session, start_time) {
+            session.seek_fingerprint(start_hash);
+        }
         None
     }
 
@@ -173,8 +174,9 @@ impl Player {
 
     /// Creates a branch at the current time.
     pub fn fork(&mut self) {
-        self.reach_playhead();
-        self.session.borrow_mut().fork();
+        if self.reach_playhead().is_ok() {
+            self.session.borrow_mut().fork();
+        }
     }
 
     /// Renames a branch.

@@ -7,6 +7,7 @@ use crate::modes::jobs::clock::Origin;
 use crate::state::Scene;
 use crate::widgets::drawing::{drawing, scrolling_drawing};
 use crate::widgets::glossary::glossary_term;
+use crate::widgets::gradual::gradual;
 use switchyard_api::clock::{Duration, Time};
 use switchyard_api::jobs::table::format_micros;
 use switchyard_api::jobs::{GanttBar, JobSet, JobTimes, Schedule, SchedulingMethod, Solution};
@@ -164,7 +165,7 @@ pub(super) fn chart(
             <caption><strong>{ scene.translate(name) }</strong>
                 <span class="soft">{ scene.translate(full_name) }{ if rule.is_empty() { String::new() } else { format!(" · {rule}") } }</span></caption>
             { table_head(scene, job_set, Some(axis)) }
-            <tbody>{ for schedule.times.iter().enumerate().map(row) }</tbody>
+            <tbody>{ gradual(schedule.times.iter().enumerate().map(row)) }</tbody>
             <tfoot><tr>
                 <th scope="row">{ scene.translate(Text::JobsAverage) }</th>
                 <td class="jobs-sum" colspan="2">{ mean_waiting_calculation(schedule) }</td>
@@ -222,7 +223,10 @@ fn bars(
 
         for &(start, end, is_io) in &runs {
             let wait = bar_area(scale, Area { y: 17.0, height: 7.0, ..area }, (idle_from, start));
-            if wait.width > 0.0 {
+            if wait.width > 0.0 && wait.width < 3.0 {
+                // Thousands of turns must not become thousands of elements.
+                bars.add(svg, wait, Style::fill(colour).fill_opacity(0.28));
+            } else if wait.width > 0.0 {
                 let text = lang
                     .translate_with(Text::JobsWaits, &[&format_micros(start.since(idle_from).0)]);
                 svg.rect(wait, 0.0, Style::fill(colour).fill_opacity(0.28));

@@ -11,13 +11,12 @@ use gloo_timers::callback::Timeout;
 use std::rc::Rc;
 use switchyard_api::exercise::{GradingState, Judge, Test, TestVerdict};
 use switchyard_api::script::Script;
+use switchyard_view::budget::SLICE_STEPS;
 use switchyard_view::script::comparison_text::describe_test_result;
 use switchyard_view::text::Text;
 use wasm_bindgen_futures::spawn_local;
 use yew::{Component, Context, Html, Properties, html};
 
-/// Number of steps that the tests run before yielding to the browser.
-const STEPS_PER_SLICE: u64 = 5_000;
 /// Time for which the tests wait for the editor to submit its latest text, in milliseconds.
 const SETTLING_MS: u32 = 100;
 
@@ -72,7 +71,7 @@ impl Component for Tests {
         let (judge, grading) = self.running.get_or_insert_with(|| {
             (Judge::new(code_rules, &[]), GradingState::new(script.clone()))
         });
-        let Some(verdicts) = judge.advance(grading, STEPS_PER_SLICE) else { return false };
+        let Some(verdicts) = judge.advance(grading, SLICE_STEPS) else { return false };
         *self = Self { results: verdicts, ..Self::default() };
         if self.is_solved() {
             scene.send(Command::to_mode(ScriptRequest::Solved));
