@@ -6,11 +6,9 @@ use super::effect::Job;
 use super::tool::Tool;
 use crate::state::present::{PresentRequest, Presentation};
 use crate::state::{Command, Dialog, Direction, Pane};
+use switchyard_view::budget::WAIT_MS;
 use switchyard_view::text::Text;
 use switchyard_view::theme::Theme;
-
-/// Time limit for finding the next cue (a point at which the presentation pauses), in milliseconds.
-const CUE_SEARCH_LIMIT_MS: f64 = 2_000.0;
 
 /// The tool for [`Ui::presentation`](crate::state::Ui::presentation).
 #[derive(Default)]
@@ -68,9 +66,11 @@ fn go_to_cue(direction: Direction, common: &mut Common) {
     match direction {
         Direction::Back => common.player.back_to_cue(),
         Direction::Forward => {
-            let is_out_of_time = common.device.deadline(CUE_SEARCH_LIMIT_MS);
+            let is_out_of_time = common.device.deadline(WAIT_MS);
             if !common.player.play_to_cue(common.device.prefers_reduced_motion, is_out_of_time) {
-                common.show_toast(common.translate(Text::NoMoreEvents));
+                let is_over = common.frame.view.over;
+                let text = if is_over { Text::NoMoreEvents } else { Text::NoCueNearby };
+                common.show_toast(common.translate(text));
             }
         }
     }

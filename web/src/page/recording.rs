@@ -100,7 +100,7 @@ fn edit_story(mut recording: Recording, edit: &StoryEdit, common: &mut Common) {
             // The step includes everything that is due at this time.
             common.player.set_playing(false);
             let now = common.player.playhead();
-            common.player.seek(now);
+            common.player.seek_now(now);
             recording.add_step(&common.player.session().borrow());
             common.next_focus = Some("recorder-say");
         }

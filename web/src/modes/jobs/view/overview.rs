@@ -16,7 +16,7 @@ pub(super) fn overview(
     scene: &Scene,
     jobs: &JobTable,
     set: &JobSet,
-    solutions: &[(SchedulingMethod, Option<Solution>)],
+    solutions: &[(SchedulingMethod, Option<&Solution>)],
     obstacle: Option<String>,
     is_guessed: bool,
 ) -> Html {
