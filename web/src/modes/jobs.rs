@@ -23,6 +23,7 @@ use state::{JobTable, RESUME_PERIODIC, Screen};
 use switchyard_api::clock::Time;
 use switchyard_api::export::tab_separated;
 use switchyard_api::jobs::periodic;
+use switchyard_api::link::DRAFT_PARAM;
 use switchyard_api::scenario::Scenario;
 use switchyard_view::player::Player;
 use switchyard_view::text::Text;
@@ -39,7 +40,7 @@ pub fn open(opening: Opening, common: &mut Common) -> Opened {
     let running_jobs = || {
         let settings = common.ui.table_settings.as_deref().unwrap_or_default();
         let mut table = JobTable::from_scenario(&scenario(), settings, None)?;
-        draft::complete(&mut table, &common.ui);
+        draft::complete(&mut table, None, &common.ui);
         Some(table)
     };
     let own_table = || running_jobs().or_else(|| draft::last_table(&common.ui));
@@ -69,14 +70,14 @@ pub fn open(opening: Opening, common: &mut Common) -> Opened {
             let settings = params.get(SETTINGS_PARAM);
             let table = settings.and_then(|it| JobTable::from_scenario(&scenario(), it, practice));
             let Some(mut table) = table else { return Opened::No };
-            draft::complete(&mut table, &common.ui);
+            draft::complete(&mut table, params.get(DRAFT_PARAM).map(String::as_str), &common.ui);
             return Opened::mode(table);
         }
         _ => return Opened::No,
     };
 
     // Periodic tasks bring their own run once their script has loaded. A draft may have no job yet.
-    let has_jobs = !table.job_set().0.jobs.is_empty();
+    let has_jobs = !table.job_set().jobs.is_empty();
     let scenario = if has_jobs { table.scenario() } else { JobTable::example().scenario() };
     if let Some(player) = finished_run(scenario) {
         // A player cannot be refused.
@@ -112,8 +113,10 @@ impl Mode for JobTable {
         facts.fragment.clone_from(&self.periodic);
         if self.periodic.is_none() {
             facts.link_params = vec![(SETTINGS_PARAM, self.settings.to_link_value())];
-            let seed = self.practice.as_ref().map(|practice| practice.seed.to_string());
-            facts.link_params.extend(seed.map(|seed| (PRACTICE_PARAM, seed)));
+            facts.link_params.push(match &self.practice {
+                Some(practice) => (PRACTICE_PARAM, practice.seed.to_string()),
+                None => (DRAFT_PARAM, draft::to_link_value(self)),
+            });
         }
     }
 
@@ -205,7 +208,7 @@ impl Mode for JobTable {
         if self.screen() != Screen::Jobs {
             return;
         }
-        self.solutions.advance(self.job_set().0, self.method);
+        self.solutions.advance(self.job_set(), self.method);
         if !self.solutions.is_complete() {
             common.ask(Effect::StartTimer(Timer::Slice, 0));
         }
@@ -269,7 +272,7 @@ impl JobTable {
     /// Makes the jobs the page's run.
     fn show(&self, common: &mut Common) {
         // An empty table leaves the run unchanged.
-        if self.periodic.is_none() && !self.job_set().0.jobs.is_empty() {
+        if self.periodic.is_none() && !self.job_set().jobs.is_empty() {
             show_run(self.scenario(), common);
         }
         common.end_comparisons();

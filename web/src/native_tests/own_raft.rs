@@ -1,7 +1,7 @@
 //! "Write your own Raft": its verdicts, its workers, its code and its links.
 
 mod engine;
-mod screen;
+pub mod screen;
 
 use super::browser::Browser;
 use super::work::draft_text;

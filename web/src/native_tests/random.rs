@@ -7,6 +7,7 @@
 
 use super::browser::{Browser, Profile};
 use super::commands::{SCENARIOS, pick, random_command};
+use super::own_raft::screen::shown_code;
 use super::work::{Kind, Work, draft_text, follow_fragment, shown_run};
 use crate::background::WorkerJob;
 use crate::page::{Event, describe_command};
@@ -302,13 +303,10 @@ impl Sequence {
             return assert!(is_told, "nothing was copied, and nothing says why");
         };
 
-        let recipient = Browser::open(url);
-        assert_eq!(
-            screen_of(&recipient),
-            screen_of(sender),
-            "{:?} at {url}",
-            recipient.ui().banner
-        );
+        let url = url.to_owned();
+        let mut recipient = Browser::open(&url);
+        let banner = recipient.ui().banner.clone();
+        assert_eq!(screen_of(&mut recipient), screen_of(sender), "{banner:?} at {url}");
     }
 
     /// Checks that the open mode belongs to the run, and that nothing is left of a closed one.
@@ -347,11 +345,12 @@ impl Sequence {
 }
 
 /// Returns what a link for somebody else promises to show, as text.
-fn screen_of(browser: &Browser) -> String {
+fn screen_of(browser: &mut Browser) -> String {
     let mode = &browser.ui().mode;
     match mode.key {
         // The link begins the story anew.
         "story" => format!("{:?}", mode.story.as_ref().map(|story| &story.address)),
+        "own-raft" => shown_code(browser),
         "script" | "jobs" => format!("{}\n{}", state_of(browser), browser.editor_text()),
         _ => state_of(browser),
     }

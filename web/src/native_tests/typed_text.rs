@@ -2,11 +2,14 @@
 
 use super::browser::Browser;
 use super::work::{Kind, draft_text, scenario_text};
+use crate::modes::jobs::JobsRequest;
 use crate::modes::script::ScriptRequest;
 use crate::state::Command;
 use crate::state::draft::DraftEdit;
 use crate::state::offer::SaveCommand;
+use switchyard_api::jobs::table::Column;
 use switchyard_api::scenario::Input;
+use switchyard_api::script::Role;
 
 const SCENARIO: &str = "# The night shift\nversion: 1\ntitle: Night\n\nnodes: [{name: cpu}]  # one\n\
     workload: [{tasks: [{work: 600ms}, {work: 90s}]}]\n";
@@ -87,7 +90,7 @@ fn a_text_stays_an_earlier_draft_when_a_control_writes_the_scenario_anew() {
     apply(&mut browser, SCENARIO);
     let edited = SCENARIO.replace("600ms", "700ms");
     apply(&mut browser, &edited);
-    browser.send(Command::OpenScript(switchyard_api::script::Role::Queue));
+    browser.send(Command::OpenScript(Role::Queue));
     browser.wait();
     assert!(browser.scenario().has_script());
 
@@ -121,6 +124,15 @@ fn a_linked_script_does_not_destroy_the_recipients_draft() {
     assert_eq!(recipient.editor_text(), "fn theirs(");
     recipient.request(ScriptRequest::RestoreEarlier);
     assert_eq!(recipient.editor_text(), "fn mine(");
+}
+
+#[test]
+fn a_link_holds_the_cells_of_a_table_as_they_were_typed() {
+    let mut browser = Browser::open("play/#jobs");
+    browser.request(JobsRequest::SetCell(0, Column::Burst, "08.50".to_owned()));
+    browser.wait();
+    assert!(browser.editor_text().contains("08.50"));
+    assert_eq!(open_shared(&mut browser).editor_text(), browser.editor_text());
 }
 
 #[test]

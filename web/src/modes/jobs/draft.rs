@@ -9,7 +9,7 @@ use crate::state::draft::{Draft, DraftEdit, DraftId};
 use serde::{Deserialize, Serialize};
 use switchyard_api::jobs::practice::JOB_COUNT;
 use switchyard_api::jobs::table::Row;
-use switchyard_api::jobs::{SchedulingMethod, Settings};
+use switchyard_api::jobs::{JOBS_MAX, SchedulingMethod, Settings};
 use switchyard_api::scenario::AdmissionOrder;
 
 /// A table as it is stored, in JSON.
@@ -84,14 +84,25 @@ pub fn store_answer(table: &JobTable, common: &mut Common) {
     common.edit_draft(answer_id(&common.ui), DraftEdit::Type(to_json(table).into()));
 }
 
-/// Gives `table`, which comes from a link, what the user has entered and a link lacks: the answer
-/// to its practice problem, or its cells as they were typed and the demands of their question.
-pub fn complete(table: &mut JobTable, ui: &Ui) {
+/// Returns the cells as they were typed and the demands of their question, for a link. Its run has
+/// only the numbers.
+pub fn to_link_value(table: &JobTable) -> String {
+    let typed = (&table.rows, table.shown_demands().cloned().unwrap_or_default());
+    serde_json::to_string(&typed).expect("texts are JSON")
+}
+
+/// Gives `table`, which comes from a run, what the run lacks: the user's answer to its practice
+/// problem, or its cells as they were typed and the demands of their question. These come from the
+/// user's last table, or else from `linked`, the result of [`to_link_value`].
+pub fn complete(table: &mut JobTable, linked: Option<&str>, ui: &Ui) {
     if table.practice.is_none() {
-        if let Some(JobTable { rows, demands, .. }) = last_table(ui) {
+        let last = last_table(ui).map(|last| (last.rows, last.demands));
+        let linked = linked.and_then(|json| serde_json::from_str(json).ok());
+        for (rows, demands) in last.into_iter().chain(linked) {
             let typed = JobTable { rows, demands, ..table.clone() };
-            if typed.scenario() == table.scenario() {
+            if typed.rows.len() <= JOBS_MAX && typed.scenario() == table.scenario() {
                 *table = typed;
+                break;
             }
         }
         return;

@@ -72,7 +72,7 @@ impl JobTable {
             return Some(description);
         }
 
-        let (set, _) = self.job_set();
+        let set = self.job_set();
         let discipline = self.method;
         let message = if set.jobs.is_empty() {
             Text::JobsNone

@@ -297,16 +297,16 @@ impl JobTable {
         }
     }
 
-    /// Returns the valid jobs and the row index of each.
-    pub fn job_set(&self) -> (JobSet, Vec<usize>) {
+    /// Returns the valid jobs.
+    pub fn job_set(&self) -> JobSet {
         let (parsed, io) = table::parse_jobs_with_io(&clock::to_numbers(&self.rows));
-        let (rows, jobs) = parsed.jobs.into_iter().unzip();
-        (JobSet { jobs, io, settings: self.settings.clone() }, rows)
+        let jobs = parsed.jobs.into_iter().map(|(_, job)| job).collect();
+        JobSet { jobs, io, settings: self.settings.clone() }
     }
 
     /// Returns the scenario that runs the jobs under the chosen method.
     pub fn scenario(&self) -> Scenario {
-        self.job_set().0.scenario(self.method)
+        self.job_set().scenario(self.method)
     }
 
     /// Applies `request`, ignoring requests that the page itself handles. Returns whether the
@@ -474,7 +474,6 @@ impl JobTable {
         // The correct Gantt chart, divided into the time slots that the student fills in.
         let slots = self
             .job_set()
-            .0
             .solve(self.method)
             .ok()
             .flatten()

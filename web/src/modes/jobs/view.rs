@@ -104,7 +104,7 @@ pub fn jobs(scene: &Scene, jobs: &JobTable) -> Html {
 }
 
 fn solution_view(scene: &Scene, jobs: &JobTable) -> Html {
-    let (set, _) = jobs.job_set();
+    let set = jobs.job_set();
     let lang = scene.ui.lang;
     // The chosen method keeps its button while it waits for its column.
     let solutions: Vec<_> = SchedulingMethod::ALL
@@ -202,7 +202,7 @@ fn section_url(section: SiteSection, lang: Lang, file: &str) -> String {
 /// Returns the URL of the teachers' homework page with this table filled in. See
 /// `static/teach/homework.js`.
 fn homework_url(lang: Lang, jobs: &JobTable) -> String {
-    let (set, _) = jobs.job_set();
+    let set = jobs.job_set();
     let rows: Vec<_> =
         table::job_set_rows(&set).iter().map(|row| row.join("\t").trim_end().to_owned()).collect();
     let rows: String = rows.join("\n").bytes().map(|byte| format!("%{byte:02X}")).collect();
@@ -295,7 +295,7 @@ fn comparison_table(
 
 /// Returns the cells of the results: the headings, a row for each job, and the averages.
 pub fn result_rows(lang: Lang, jobs: &JobTable) -> Option<Vec<Vec<String>>> {
-    let (set, _) = jobs.job_set();
+    let set = jobs.job_set();
     let schedule = &jobs.solutions.solution(jobs.method)?.schedule;
     let translate = |text| lang.translate(text).to_owned();
 

@@ -21,7 +21,7 @@ fn command(request: PracticeRequest) -> Command {
 /// Renders the problem and the answer form. `scene` holds the page's state and receives its
 /// commands; its `fill` translates a text and fills in the placeholders.
 pub(super) fn practice(scene: &Scene, jobs: &JobTable, practice: &Practice) -> Html {
-    let (job_set, _) = jobs.job_set();
+    let job_set = jobs.job_set();
     let Practice { seed, has_io, .. } = *practice;
     let conflict = job_set.conflict(jobs.method, scene.ui.lang);
 
