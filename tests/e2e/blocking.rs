@@ -33,7 +33,7 @@ struct Case {
 #[derive(Clone, Copy)]
 struct Timing {
     measured_ms: f64,
-    /// The same on a machine at rest. It is never longer.
+    /// The time on a machine at rest, which is never longer.
     scaled_ms: f64,
 }
 

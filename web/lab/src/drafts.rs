@@ -1,4 +1,4 @@
-//! What the user has typed in the laboratory: the text of the editor, and a condition for hunts.
+//! The drafts of the laboratory: the text of the editor, and a condition for hunts.
 //!
 //! The editor has one draft, whatever it began with. An example, a file or a link shows its own
 //! text, and displaces the draft only when that text is edited.

@@ -10,7 +10,7 @@ use yew::{
     use_effect_with, use_node_ref,
 };
 
-/// What the user does in the editor.
+/// An action of the user in the editor.
 pub enum EditorRequest {
     /// The text has become this one.
     Type(String),

@@ -1,4 +1,4 @@
-//! What the export dialog saves of runs that stand side by side.
+//! The files that the export dialog saves of runs that stand side by side.
 
 use super::browser::Browser;
 use super::watching::{assert_contains, seconds, url_of_run};
