@@ -39,7 +39,8 @@
       // Without storage, the address is all that there is.
     }
     nameEntry();
-    addEventListener("hashchange", nameEntry);
+    // This comes with every change of the entry, also if the fragment stays the same.
+    addEventListener("popstate", nameEntry);
   }
   const words = root.lang.startsWith("zh")
     ? "Switchyard 无法启动：浏览器没有加载它的程序（WebAssembly 可能被禁用，或网络中断）。"

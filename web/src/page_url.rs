@@ -67,6 +67,9 @@ pub fn replace_fragment(fragment: &str) {
 
 /// Writes `fragment` into the address bar as a new history entry, without a `hashchange`.
 pub fn push_fragment(fragment: &str) {
+    if let Some(storage) = session_storage() {
+        let _ = storage.remove_item(LAST_ADDRESS_KEY);
+    }
     if let Some(history) = history() {
         let url = current().with_fragment(fragment);
         let id = Math::random().to_bits().to_string();

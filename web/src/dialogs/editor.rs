@@ -34,6 +34,11 @@ pub fn original_text(session: &Session) -> String {
     }
 }
 
+/// Returns whether the user has acted during the run, and [`original_text`] does not have that.
+pub fn lacks_inputs(session: &Session) -> bool {
+    session.source().is_some() && !session.inputs().is_empty()
+}
+
 /// The scenario editor component.
 pub struct ScenarioEditor {
     text: String,
@@ -71,13 +76,12 @@ impl Component for ScenarioEditor {
         wasm_bindgen_futures::spawn_local(switchyard_script_loader::preload());
         let session = cx.props().frame.session();
         let original = original_text(&session);
-        let lacks_inputs = session.source().is_some() && !session.inputs().is_empty();
         let ui = &cx.props().ui;
         let draft = Draft::read(&ui.storage, draft_id(&session, ui));
         Self {
             text: draft.text().map_or(&*original, |text| text).to_owned(),
             original,
-            with_inputs: lacks_inputs.then(|| session.to_scenario().to_yaml()),
+            with_inputs: lacks_inputs(&session).then(|| session.to_scenario().to_yaml()),
             draft,
             field: String::new(),
         }

@@ -46,6 +46,29 @@ fn commands_to_a_scripted_figure_take_effect_at_the_requested_time() {
 }
 
 #[test]
+fn a_figure_is_ready_and_replies_only_when_a_long_seek_has_arrived() {
+    let scenario = "{version: 1, nodes: [{name: cpu}], workload: [{tasks: [{work: 9s}, {work: 9s}]}], \
+        policies: {queue: {round_robin: {quantum: 1us}}}}";
+    let scenario: String = form_urlencoded::byte_serialize(scenario.as_bytes()).collect();
+    let mut browser = Browser::open(&format!("embed/#scenario={scenario}&at=100ms"));
+    let state: Value = serde_json::from_str(posted(&browser, "ready", "state")[0]).unwrap();
+    assert_eq!(state["view"]["now"], "100ms");
+
+    browser.tabs[0].posts.clear();
+    browser.send_from_host("seek", "1.2s");
+    let reply = |browser: &Browser| {
+        browser.tab().posts.iter().find_map(|message| match message {
+            HostMessage::Result(_, state) => Some(state.clone().unwrap()),
+            HostMessage::Event(_) => None,
+        })
+    };
+    assert_eq!(reply(&browser), None);
+    browser.come_to_rest();
+    let state: Value = serde_json::from_str(&reply(&browser).unwrap()).unwrap();
+    assert_eq!(state["view"]["now"], "1.2s");
+}
+
+#[test]
 fn a_figure_posts_its_events_during_playback() {
     let mut browser = Browser::open("embed/#scenario=leader-crash");
     command(&mut browser, "play", "");

@@ -267,10 +267,10 @@ fn pasted_cells_fill_the_table_from_the_focused_cell() {
     ] {
         let mut browser = type_table(&["A 0 5 2", "B 1 3 1", "C 2 8 3"]);
         browser.request(JobsRequest::Set(SettingField::Quantum, "7".to_owned()));
-        let mode = browser.ui().mode.clone();
+        let settings = browser.ui().mode.link_params[0].clone();
         paste(&mut browser, row, column, text);
         assert_eq!(browser.editor_text(), expected, "{text:?}");
-        assert_eq!(browser.ui().mode, mode, "{text:?} keeps the settings");
+        assert_eq!(browser.ui().mode.link_params[0], settings, "{text:?} keeps the settings");
     }
 
     let mut browser = type_table(&["A 0 5"]);

@@ -88,15 +88,13 @@ fn an_opened_file_keeps_its_text_however_windows_has_saved_it() {
 fn a_text_stays_an_earlier_draft_when_a_control_writes_the_scenario_anew() {
     let mut browser = Browser::open("play/");
     apply(&mut browser, SCENARIO);
-    let edited = SCENARIO.replace("600ms", "700ms");
-    apply(&mut browser, &edited);
     browser.send(Command::OpenScript(Role::Queue));
     browser.wait();
     assert!(browser.scenario().has_script());
 
     let id = Kind::ScenarioDraft.draft_id(&browser);
     browser.send(Command::Draft(id.clone(), DraftEdit::RestoreEarlier));
-    assert_eq!(draft_text(&browser, &id), edited);
+    assert_eq!(draft_text(&browser, &id), SCENARIO);
 }
 
 #[test]
@@ -124,6 +122,28 @@ fn a_linked_script_does_not_destroy_the_recipients_draft() {
     assert_eq!(recipient.editor_text(), "fn theirs(");
     recipient.request(ScriptRequest::RestoreEarlier);
     assert_eq!(recipient.editor_text(), "fn mine(");
+}
+
+#[test]
+fn an_older_address_with_a_broken_script_shows_the_newer_draft() {
+    for url in ["play/#write=queue", "play/?exercise=write-shortest"] {
+        let mut browser = Browser::open(url);
+        browser.request(ScriptRequest::TrySource("fn older(".into()));
+        browser.wait();
+        let older_url = browser.url().to_owned();
+        browser.request(ScriptRequest::TrySource("fn newer(".into()));
+        browser.open_tab(&older_url);
+        assert_eq!(browser.editor_text(), "fn newer(", "{url}");
+    }
+}
+
+#[test]
+fn a_run_with_actions_is_kept_when_a_text_without_them_is_applied() {
+    let mut browser = Browser::open("play/");
+    apply(&mut browser, SCENARIO);
+    browser.send(Command::ApplyInput(Input::Crash("cpu".to_owned())));
+    apply(&mut browser, &SCENARIO.replace("600ms", "700ms"));
+    assert_eq!(browser.unsaved_runs()[0].0.action_count, 1);
 }
 
 #[test]

@@ -4,12 +4,14 @@
 use super::Common;
 use super::effect::{Effect, Job, Timer};
 use super::recording::STORY_FILE;
+use super::runs::RunChange;
 use crate::state::offer::{Offer, SaveCommand};
 use crate::state::picture::PictureRequest;
 use crate::state::race::{LaneRequest, RaceRequest};
 use crate::state::saved::{
     ClosedTab, Recovery, SavedRun, file, find_closed_tabs, fresh_id, has_user_changes,
 };
+use crate::state::share::SENT_PARAM;
 use crate::state::{Banner, Command, Dialog};
 use std::collections::BTreeSet;
 use switchyard_api::link::{LINK_LIMIT, RunLink};
@@ -352,6 +354,10 @@ impl Common {
         if !self.open_run_link(text) {
             return;
         }
+        if let (None, Some(RunChange::Opened(params))) = (&entry.closed_tab, &mut self.run_change) {
+            params.insert(SENT_PARAM.to_owned(), String::new());
+        }
+
         self.autosave.has_acted = true;
         self.autosave.name = Some(entry.name).filter(|name| !name.is_empty());
         if entry.closed_tab.is_some() {

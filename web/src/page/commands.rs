@@ -50,6 +50,13 @@ impl Common {
             // A story asks for this also in a program without presentations.
             Command::Present(PresentRequest::End) => {}
             Command::ToggleDialog(dialog) => {
+                // These capture the run at the time that the pictures show.
+                if matches!(dialog, Dialog::Export | Dialog::Embed | Dialog::ExerciseMaker)
+                    && self.ui.dialog != dialog
+                    && let Err(rejected) = self.player.reach_playhead()
+                {
+                    return self.report_rejection(Err(rejected));
+                }
                 self.ui_mut().dialog = if self.ui.dialog == dialog { Dialog::None } else { dialog }
             }
             Command::CloseDialog => self.ui_mut().dialog = Dialog::None,

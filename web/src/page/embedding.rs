@@ -1,7 +1,7 @@
 //! An embedded figure: it starts from the options in its address, and reports its events to the
 //! page that hosts it.
 
-use super::effect::Effect;
+use super::effect::{Effect, HostMessage};
 use super::mode::Opening;
 use super::{Common, Page};
 use crate::address::encode;
@@ -25,8 +25,10 @@ pub(super) struct Embedding {
     /// The link of the last command `vary`. The button "Reset" returns to it.
     pub(super) variant: Option<String>,
     pub(super) events: EventFeed,
-    /// Whether the event `ready` has been posted. It is held back until a story has been loaded.
+    /// Whether the event `ready` has been posted. It waits for a story to load, and for a seek.
     pub(super) has_posted_ready: bool,
+    /// The IDs of the host's requests whose replies wait for the end of a seek.
+    pub(super) awaited_replies: Vec<f64>,
 }
 
 impl Embedding {
@@ -214,10 +216,17 @@ impl Common {
         }
 
         self.ask(Effect::PostHeight);
+        if !self.player.is_seeking() {
+            for id in std::mem::take(&mut self.embedding.awaited_replies) {
+                self.ask(Effect::Post(HostMessage::Result(id, Ok(self.state_for_host()))));
+            }
+        } else if !self.embedding.has_posted_ready {
+            return;
+        }
+
         if !self.embedding.has_posted_ready {
             self.embedding.has_posted_ready = true;
-            let state = state_json(&self.player.session().borrow(), self.player.is_playing());
-            self.post_event(vec![("event", "ready".into()), ("state", state)]);
+            self.post_event(vec![("event", "ready".into()), ("state", self.state_for_host())]);
         }
 
         let lines = self.embedding.events.take_lines(&self.player);
@@ -226,7 +235,17 @@ impl Common {
         }
     }
 
+    /// Returns the state of the run as the host page gets it, in JSON.
+    pub(super) fn state_for_host(&self) -> String {
+        state_json(&self.player.session().borrow(), self.player.is_playing())
+    }
+
     fn show_figure(&mut self, mut player: Player, view: ViewRequest) {
+        // A frame that is out of sight gets no animation frames in which to go on.
+        if !player.session().borrow().scenario().has_script() {
+            let _ = player.finish_seek();
+        }
+
         let mut requested = self.program.figure_ui(&view, &mut player, self);
         let Some(options) = &self.embedding.options else { return };
         let theme = options.theme.unwrap_or(self.ui.theme);

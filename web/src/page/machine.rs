@@ -20,7 +20,7 @@ use crate::state::{Command, Layout, Scene, Ui};
 use std::rc::Rc;
 use switchyard_text::{select_language, with_language};
 use switchyard_view::actions::Action;
-use switchyard_view::embed::host_messages::{HostCommand, state_json};
+use switchyard_view::embed::host_messages::HostCommand;
 use switchyard_view::text::{Lang, pseudo_locale};
 use switchyard_view::theme::Theme;
 use yew::Callback;
@@ -280,15 +280,18 @@ impl Page {
         });
         self.modes.settle(None, &mut self.common);
 
-        let player = &self.common.player;
-        let state = result.map(|()| state_json(&player.session().borrow(), player.is_playing()));
-        self.common.ask(Effect::Post(HostMessage::Result(request.id, state)));
+        let common = &mut self.common;
+        if result.is_ok() && common.player.is_seeking() {
+            return common.embedding.awaited_replies.push(request.id);
+        }
+        let state = result.map(|()| common.state_for_host());
+        common.ask(Effect::Post(HostMessage::Result(request.id, state)));
     }
 
     fn execute_host_command(&mut self, command: HostCommand) -> Result<(), String> {
         let common = &mut self.common;
         match command {
-            HostCommand::State => {}
+            HostCommand::State => _ = common.player.finish_seek(),
             HostCommand::Theme(theme) => common.follow_host_theme(theme),
             // The run behind a student's Raft is not the one that the host means.
             _ if common.embedding.shows_raft() => {
@@ -297,16 +300,13 @@ impl Page {
             HostCommand::Play => _ = self.execute(Command::Play(true)),
             HostCommand::Pause => _ = self.execute(Command::Play(false)),
             HostCommand::Seek(to) => {
-                // Pause and seek synchronously, so that the reply contains the state at the
-                // requested time.
                 common.player.set_playing(false);
-                common.player.seek_gradually(to);
-                common.player.finish_seek().map_err(|rejected| rejected.0)?;
+                common.player.seek_now(to);
             }
             HostCommand::Reset => {
                 common.embedding.variant = None;
                 self.execute(Command::Reset);
-                self.common.player.finish_seek().map_err(|rejected| rejected.0)?;
+                let _ = self.common.player.finish_seek();
             }
             HostCommand::LoadVariant(link) => common.program.load_variant(link, common)?,
             HostCommand::ApplyInput(input) if common.ui.mode.turns.is_some() => {

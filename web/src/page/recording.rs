@@ -100,7 +100,10 @@ fn edit_story(mut recording: Recording, edit: &StoryEdit, common: &mut Common) {
             // The step includes everything that is due at this time.
             common.player.set_playing(false);
             let now = common.player.playhead();
-            common.player.seek_now(now);
+            common.player.seek_gradually(now);
+            if let Err(rejected) = common.player.finish_seek() {
+                return common.report_rejection(Err(rejected));
+            }
             recording.add_step(&common.player.session().borrow());
             common.next_focus = Some("recorder-say");
         }

@@ -20,10 +20,14 @@ impl Common {
         // The draft goes, so its text must be in the address at once.
         self.write_address_after_event();
         if self.draft(draft_id.clone()).text().is_some_and(|draft| **draft == *text) {
-            // A control of the page writes the scenario anew, and the text must outlast that.
-            let has_source = self.player.session().borrow().source().is_some();
-            let edit = if has_source { DraftEdit::SetAside } else { DraftEdit::Discard };
-            self.edit_draft(draft_id, edit);
+            self.edit_draft(draft_id, DraftEdit::Discard);
+        }
+
+        // A control of the page writes the scenario anew, and the text must outlast that.
+        if self.player.session().borrow().source().is_some() {
+            let draft_id = editor::draft_id(&self.player.session().borrow(), &self.ui);
+            self.edit_draft(draft_id.clone(), DraftEdit::Replace(text.into()));
+            self.edit_draft(draft_id, DraftEdit::SetAside);
         }
     }
 
@@ -40,6 +44,10 @@ impl Common {
         let scenario = source.scenario().clone();
         let is_same_work = scenario.title == self.player.session().borrow().scenario().title;
         if is_same_work {
+            // The user's text lacks the actions in the run, which must not be lost with it.
+            if editor::lacks_inputs(&self.player.session().borrow()) {
+                self.set_work_aside();
+            }
             self.reload_run(scenario.into())?;
         } else {
             self.replace_run(scenario.into())?;

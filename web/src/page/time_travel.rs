@@ -6,7 +6,7 @@ use crate::dialogs::breakpoints::category_text;
 use crate::state::{Banner, Dialog, Direction, Pane, SelectedItem};
 use switchyard_api::ids::Seq;
 use switchyard_api::predicate::EventCategory;
-use switchyard_api::session::{ActionRejected, BranchId};
+use switchyard_api::session::{ActionRejected, BranchId, UserAction};
 use switchyard_api::trace::Site;
 use switchyard_view::text::Text;
 use switchyard_view::{timeline, wording};
@@ -72,6 +72,16 @@ impl Common {
 
     /// Undoes or redoes the last action, and names it in a toast.
     pub(super) fn undo_or_redo(&mut self, is_redo: bool) {
+        // A link's run has to reach an action before it can go back to the time of that action.
+        let is_input = matches!(self.frame.undo_redo, [Some(UserAction::Acted(_)), _]);
+        if !is_redo
+            && is_input
+            && self.player.is_opening_link()
+            && let Err(rejected) = self.player.finish_seek()
+        {
+            return self.report_rejection(Err(rejected));
+        }
+
         let run_id = self.player.run_id();
         let Some(action) = self.player.undo_or_redo(is_redo) else { return };
         if self.player.run_id() != run_id {

@@ -8,7 +8,7 @@ use super::ui::{Banner, Ui};
 use std::collections::BTreeMap;
 use switchyard_api::ids::Seq;
 use switchyard_api::jobs::JobSet;
-use switchyard_api::link::RunLink;
+use switchyard_api::link::{DRAFT_PARAM, RunLink};
 use switchyard_api::order::CollectOrdered as _;
 use switchyard_api::session::{ReplayDivergence, Session};
 use switchyard_api::subject::PictureKind;
@@ -20,18 +20,26 @@ use switchyard_view::text::{Lang, Text};
 
 /// The link parameter that asks for a replay of the inputs.
 const REPLAY_PARAM: &str = "replay";
+/// The link parameter of a link that was shared or saved with its [`DRAFT_PARAM`]. That text comes
+/// before the user's draft, while the one in a tab's address may be older than the draft.
+pub const SENT_PARAM: &str = "sent";
 /// The link parameter that has [`Ui::table_settings`].
 const TABLE_PARAM: &str = "table";
 
 /// The parameters of a link for the panel, the selection and the mode.
 pub type LinkParams = BTreeMap<String, String>;
 
-/// Returns the URL fragment for somebody else, which begins the story or replays the inputs so far
-/// of `run_link`. Returns `None` if there are none, or if the page shows more than the plain run:
-/// the address then serves.
+/// Returns the URL fragment for somebody else, which begins the story, shows the script in the editor
+/// or replays the inputs so far of `run_link`. Returns `None` if there are none, or if the page shows
+/// more than the plain run: the address then serves.
 pub fn replay_fragment_of(mut run_link: RunLink, player: &Player, ui: &Ui) -> Option<String> {
     if let Some(facts) = &ui.mode.story {
         return Some(format!("story={}", facts.address));
+    }
+
+    if ui.mode.edited_role.is_some() && run_link.view.contains_key(DRAFT_PARAM) {
+        run_link.view.insert(SENT_PARAM.to_owned(), "1".to_owned());
+        return Some(run_link.encode());
     }
 
     let is_plain_run = ui.mode.is_plain_run()

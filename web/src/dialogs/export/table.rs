@@ -47,7 +47,11 @@ impl ShownTable {
 
     /// Returns the request for this table of `scene`, on the site at `address`.
     pub fn request(&self, scene: &Scene, address: &Address, format: RaceFormat) -> TableRequest {
-        let link = address.playground_url(&share::link_of_frame(&scene.frame, &scene.ui).encode());
+        // The file quotes its link, in which nobody would notice the user's comments.
+        let mut run_link = share::link_of_frame(&scene.frame, &scene.ui);
+        run_link.source = None;
+        let link = address.playground_url(&run_link.encode());
+
         let curves = match self {
             Self::Lanes => None,
             Self::Sweep(curves) => curves.as_deref().cloned(),

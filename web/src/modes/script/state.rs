@@ -7,7 +7,7 @@
 use crate::page::Common;
 use crate::state::Ui;
 use crate::state::draft::{Draft, DraftId};
-use crate::state::share::LinkParams;
+use crate::state::share::{LinkParams, SENT_PARAM};
 use std::rc::Rc;
 use switchyard_api::link::DRAFT_PARAM;
 use switchyard_api::script::{Role, Script, ScriptError};
@@ -81,7 +81,8 @@ impl EditorState {
     /// Shows the text that the sender of a link with these `params` saw, if that did not run.
     #[must_use]
     pub fn with_linked_draft(self, params: &LinkParams) -> Self {
-        match params.get(DRAFT_PARAM) {
+        let comes_first = params.contains_key(SENT_PARAM) || self.stored.is_none();
+        match params.get(DRAFT_PARAM).filter(|_| comes_first) {
             Some(text) => {
                 Self { source: text.as_str().into(), status: ScriptStatus::Untried, ..self }
             }

@@ -3,7 +3,7 @@
 
 use super::Player;
 use super::recording::Recording;
-use crate::budget::Budget;
+use crate::budget::{Budget, WAIT_STEPS};
 use crate::frame::Frame;
 use switchyard_api::clock::Time;
 use switchyard_api::scenario::{Scenario, Step};
@@ -67,10 +67,10 @@ impl Player {
             self.rewind_to(Time::ZERO);
         }
         let mut session = self.session.borrow_mut();
-        let mut budget = Budget::wait();
         for step in inputs {
-            // An input takes effect a microsecond after it is made.
-            if !budget.advance(&mut session, Time(step.at.0 - 1)) {
+            // An input takes effect a microsecond after it is made. Dropping it is worse than a
+            // longer wait.
+            if !Budget::of(2 * WAIT_STEPS).advance(&mut session, Time(step.at.0 - 1)) {
                 break;
             }
             if session.apply_input(step.input.clone()).is_ok() {

@@ -104,6 +104,11 @@ impl Player {
         self.seek_target.is_some()
     }
 
+    /// Returns whether the run is still on its way to the time of its link.
+    pub fn is_opening_link(&self) -> bool {
+        self.link_fingerprints.as_ref().is_some_and(|link| self.seek_target == Some(link.at))
+    }
+
     /// Returns whether the session has yet to reach the time that the pictures show.
     pub fn is_behind_playhead(&self) -> bool {
         self.session.borrow().now() < self.playhead()

@@ -43,7 +43,7 @@ impl Snapshot {
     }
 
     pub fn position(&self) -> Position {
-        Position { steps: self.world.steps(), now: self.world.now() }
+        Position { steps: Some(self.world.steps()), now: self.world.now() }
     }
 }
 
@@ -394,12 +394,15 @@ impl Branch {
 
     /// Reconstructs the state of this branch at a previously visited `position`.
     pub fn snapshot_at(&mut self, position: Position) -> Snapshot {
+        let Position { steps, now } = position;
         let mut snapshot = self.restore_checkpoint(|snapshot| {
-            snapshot.world.steps() <= position.steps && snapshot.world.now() <= position.now
+            steps.is_none_or(|steps| snapshot.world.steps() <= steps) && snapshot.world.now() <= now
         });
-        while snapshot.world.steps() < position.steps && self.step(&mut snapshot) {}
-        if snapshot.world.now() < position.now {
-            self.advance(&mut snapshot, position.now, u64::MAX);
+        while steps.is_some_and(|steps| snapshot.world.steps() < steps) && self.step(&mut snapshot)
+        {
+        }
+        if snapshot.world.now() < now || steps.is_none() {
+            self.advance(&mut snapshot, now, u64::MAX);
         }
         snapshot
     }

@@ -89,7 +89,8 @@ pub(super) struct BranchSpec {
 /// A position in a branch, as a step count and a simulated time.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(super) struct Position {
-    pub steps: u64,
+    /// The number of steps, or `None` for all that are due by `now`.
+    pub steps: Option<u64>,
     pub now: Time,
 }
 
@@ -150,7 +151,7 @@ impl Session {
             // An input takes effect one microsecond after it was applied.
             let now = Time(step.at.0 - 1);
             spec.branches[self.current].simulated_until = now;
-            spec.position = Position { steps: 0, now };
+            spec.position = Position { steps: None, now };
             self.history.undo.push_front((UserAction::Acted(Box::new(step.input)), spec.clone()));
         }
     }

@@ -204,7 +204,7 @@ impl Session {
 
         session.next_ids = NextIds { branch: id(branches.len()).0, ..session.next_ids };
         let scenario = Rc::clone(&session.scenario);
-        let position = Position { steps: 0, now: Time::ZERO };
+        let position = Position { steps: Some(0), now: Time::ZERO };
         session.restore_spec(SessionSpec {
             run: session.run_id,
             scenario,
