@@ -59,9 +59,9 @@ impl Report {
         self.times.extend(stopwatch.process_line(line, Instant::now()));
     }
 
-    /// Returns whether a test has passed, or anything has failed or been skipped.
+    /// Returns whether a test has passed, or anything has failed or lacked a program.
     pub fn has_results(&self) -> bool {
-        self.counts != Summary::default() || !self.failures.is_empty()
+        self.counts.passed > 0 || !self.skipped.is_empty() || !self.failures.is_empty()
     }
 
     /// Notes a check that did not run.

@@ -131,9 +131,13 @@ impl BuildStatus {
     /// Writes the status. `version` counts the builds of the playground, and `has_more_pages` is
     /// whether pages are still being built.
     fn write(&self, version: u32, has_more_pages: bool) -> Result<()> {
-        Ok(fs::write(
-            &self.file,
-            json!({ "version": version, "more": has_more_pages, "watch": self.watch }).to_string(),
-        )?)
+        let status = json!({ "version": version, "more": has_more_pages, "watch": self.watch });
+        Ok(fs::write(&self.file, status.to_string())?)
+    }
+
+    /// Writes that the build after `version` has failed, so that open pages do not pass for current.
+    fn write_failure(&self, version: u32) -> Result<()> {
+        let status = json!({ "version": version, "failed": true, "watch": self.watch });
+        Ok(fs::write(&self.file, status.to_string())?)
     }
 }

@@ -17,7 +17,7 @@ use crate::{
     site,
     step::find_on_path,
     stopwatch, tools,
-    workspace::{Workspace, select_packages},
+    workspace::{Workspace, cargo_output, select_packages},
 };
 
 /// The tests that count instructions under Valgrind. They take a minute, so `test CRATE` skips
@@ -78,7 +78,21 @@ pub fn test_crate(root: &Path, name: &str, words: &[String]) -> bool {
         checks.run_tests("tests", tests, stopwatch::test_threads());
 
         // Cargo reports success if no test matches.
-        ensure!(words.is_empty() || checks.has_results(), "no test of {name} has such a name");
+        ensure!(
+            checks.has_results(),
+            "no test has run: {name} has none, none of that name, or only ones for `-- --ignored`"
+        );
+        if words.len() > 1 {
+            let list =
+                [&["test", "--quiet"], &selection[..], &["--tests", "--", "--list"]].concat();
+            let names = cargo_output(root, &list)?;
+            for word in words.iter().take_while(|word| !word.starts_with('-')) {
+                ensure!(
+                    names.contains(word.as_str()),
+                    "no test of {name} has `{word}` in its name"
+                );
+            }
+        }
         Ok(())
     })
 }

@@ -221,9 +221,52 @@ fn items(array: &Value) -> impl Iterator<Item = &Value> {
 
 #[cfg(test)]
 mod tests {
-    use std::collections::BTreeSet;
+    use std::{collections::BTreeSet, fs, path::PathBuf};
 
     use super::*;
+
+    /// Returns the Rust files below `folder`, with their texts.
+    fn sources_in(folder: &Path) -> Result<Vec<(PathBuf, String)>> {
+        let mut sources = Vec::new();
+        for entry in fs::read_dir(folder).into_iter().flatten() {
+            let path = entry?.path();
+            if path.extension().is_some_and(|extension| extension == "rs") {
+                sources.push((path.clone(), fs::read_to_string(path)?));
+            } else {
+                sources.extend(sources_in(&path)?);
+            }
+        }
+        Ok(sources)
+    }
+
+    #[test]
+    fn no_test_is_in_a_file_that_cargo_leaves_out() -> Result<()> {
+        let root = Path::new(env!("CARGO_MANIFEST_DIR")).join("../..");
+        let mut lost = Vec::new();
+        for package in &Workspace::read(Path::new(env!("CARGO_MANIFEST_DIR")))?.0 {
+            let folder = root.join(&package.folder);
+            let has_tested_binary = package.targets.iter().any(|target| {
+                target.option == "--bin" && package.default_test_programs.contains(&target.name)
+            });
+            if !package.has_unit_tests && !has_tested_binary {
+                let sources = sources_in(&folder.join("src"))?;
+                lost.extend(
+                    sources.into_iter().filter(|(_, text)| text.contains("#[test]")).map(|it| it.0),
+                );
+            }
+
+            let suite = sources_in(&folder.join("tests/suite"))?;
+            for (path, text) in &suite {
+                let line = format!("mod {};", path.file_stem().unwrap_or_default().display());
+                let is_declared = suite.iter().any(|(_, other)| other.contains(&line));
+                if text.contains("#[test]") && !is_declared && !path.ends_with("main.rs") {
+                    lost.push(path.clone());
+                }
+            }
+        }
+        assert!(lost.is_empty(), "`test = false` or a missing `mod` hides the tests of {lost:#?}");
+        Ok(())
+    }
 
     /// Returns a line with the features of each crate that the tests of `selection` compile.
     fn features(selection: &[&str]) -> Result<BTreeSet<String>> {

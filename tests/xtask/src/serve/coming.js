@@ -4,11 +4,13 @@ const file = new URL("coming.json", import.meta.url);
 const words = {
   en: {
     more: "The rest is being compiled: lessons, scripts, imports and sweeps do not work yet.",
+    failed: "The last edit could not be built, so this page is out of date. The terminal has the error.",
     ready: "The whole site is ready.",
     reload: "Reload",
   },
   zh: {
     more: "其余部分还在编译：课程、脚本、导入和参数扫描暂不可用。",
+    failed: "最近的修改构建失败，本页不是最新的。错误信息见终端。",
     ready: "整个网站已就绪。",
     reload: "重新加载",
   },
@@ -30,6 +32,7 @@ const say = (name) => {
 const look = async () => {
   const now = await (await fetch(file)).json();
   first ??= now.version;
+  if (now.version === first && now.failed) return say("failed");
   if (now.version === first) return now.more ? say("more") : box.remove();
   if (now.watch) return location.reload();
   say("ready");

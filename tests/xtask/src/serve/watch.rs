@@ -35,12 +35,21 @@ pub(super) fn rebuild_after_edits(
 ) -> ! {
     let mut version = 1;
     let mut announce = |outcome: Result<()>, has_more: bool| {
-        version += 1;
-        let outcome = outcome.and_then(|()| status.write(version, has_more));
-        outcome.inspect_err(|error| println!("{error:#}")).is_ok()
+        let written = match &outcome {
+            Ok(()) => {
+                version += 1;
+                status.write(version, has_more)
+            }
+            Err(error) => {
+                println!("{error:#}");
+                status.write_failure(version)
+            }
+        };
+        written.inspect_err(|error| println!("{error:#}")).is_ok() && outcome.is_ok()
     };
     announce(write_playground(root, Site::write_programs), false);
 
+    let mut served_keys = BTreeSet::new();
     loop {
         thread::sleep(POLL_INTERVAL);
         // A file may be deleted during a scan. The next scan then picks up the change.
@@ -49,19 +58,24 @@ pub(super) fn rebuild_after_edits(
         built_from = hashes;
 
         // The page alone takes a fraction of the time of all programs.
-        if edited_books.is_none() && announce(write_playground(root, Site::write_page), true) {
-            announce(write_playground(root, Site::write_programs), false);
+        if edited_books.is_none()
+            && !(announce(write_playground(root, Site::write_page), true)
+                && announce(write_playground(root, Site::write_programs), false))
+        {
+            // The notice of the failure stays until the next edit.
+            continue;
         }
 
-        // A lesson also depends on its scenarios, on the style sheets and on the simulator.
-        if edited_books.is_none_or(|books| books.contains(&LESSONS)) {
-            match lessons_saved_since(&root.join("static").join(LESSONS), start) {
-                Ok(keys) if keys.is_empty() => {}
-                keys => {
-                    announce(keys.and_then(|keys| serve_lessons(root, address, &keys)), false);
-                }
-            }
+        // A lesson also depends on its scenarios, on the style sheets and on the simulator. One that
+        // is saved for the first time is served even if it has not changed.
+        let Ok(keys) = lessons_saved_since(&root.join("static").join(LESSONS), start) else {
+            continue;
+        };
+        let is_outdated = edited_books.is_none_or(|books| books.contains(&LESSONS));
+        if !keys.is_empty() && (is_outdated || keys != served_keys) {
+            announce(serve_lessons(root, address, &keys), false);
         }
+        served_keys = keys;
     }
 }
 
