@@ -233,10 +233,10 @@ async fn an_assignment_in_a_condition_is_marked_before_and_after_a_test() -> Res
             page.wait_for_js("the mark", "one('.code-culprit')?.textContent === '='").await?;
         }
 
-        page.fill("script", &CORRECT.edited("if (node.role === ", "if (node.role = ")).await?;
+        page.fill("script", &CORRECT.edited("if (name === ", "if (name = ")).await?;
         page.click("raft-test").await?;
-        page.expect_text("raft-verdict", &["The condition on line 46 assigns"]).await?;
-        page.expect_text("code-message", &["Line 46", "Did you mean ===?"]).await.map(drop)
+        page.expect_text("raft-verdict", &["The condition on line 13 assigns"]).await?;
+        page.expect_text("code-message", &["Line 13", "Did you mean ===?"]).await.map(drop)
     })
     .await
 }

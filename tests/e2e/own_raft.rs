@@ -98,7 +98,7 @@ async fn the_truncation_bug_marks_its_line_also_in_its_link() -> Result<()> {
 
         page.fill("script", "// edited").await?;
         page.click("share").await?;
-        page.expect_focus("raft-copy").await?;
+        page.wait_for_js("the focus", "document.activeElement.id === 'raft-copy'").await?;
         check_with_axe(page, "the question before a link").await?;
 
         open(page, link.split_once('#').context("a link has a fragment")?.1).await?;

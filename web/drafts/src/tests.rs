@@ -65,6 +65,7 @@ fn text(value: &Value) -> &str {
 #[test]
 fn drafts_follow_the_cases_that_they_share_with_javascript() {
     let cases: Vec<Value> = serde_json::from_str(include_str!("../cases.json")).unwrap();
+    assert!(!cases.is_empty());
     for case in cases {
         let (name, student) = (&case["name"], case["student"].as_str());
         let values = case["before"].as_object().unwrap().clone();

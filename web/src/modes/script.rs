@@ -176,7 +176,13 @@ impl Mode for EditorState {
                 common.ask(Effect::FocusSoon("stage"));
                 return Response::Close;
             }
-            ScriptRequest::TrySource(source) => self.try_source(source, common),
+            ScriptRequest::TrySource(source) => {
+                // The draft moves to the new script, so the address must follow before a reload.
+                if source != self.source {
+                    common.write_address_after_event();
+                }
+                self.try_source(source, common)
+            }
             ScriptRequest::Replace(source) => {
                 if !self.is_given(&self.source, common) {
                     self.store(DraftEdit::Type(Rc::clone(&self.source)), common);

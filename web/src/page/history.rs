@@ -77,7 +77,7 @@ impl Common {
     }
 
     /// Has the address written as soon as the present event has been handled.
-    pub(super) fn write_address_after_event(&mut self) {
+    pub fn write_address_after_event(&mut self) {
         self.history.is_urgent = true;
     }
 

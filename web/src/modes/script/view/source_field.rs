@@ -4,6 +4,7 @@
 use crate::browser;
 use crate::widgets::code::{CodeField, LineMark, Subject};
 use crate::widgets::icons::icon;
+use gloo_events::EventListener;
 use gloo_timers::callback::Timeout;
 use std::rc::Rc;
 use switchyard_api::clock::Time;
@@ -35,7 +36,7 @@ pub struct Props {
 
 pub enum Msg {
     Edited(Rc<str>),
-    /// Typing has paused, or the focus has left.
+    /// Typing has paused, the focus has left, or the page is being left.
     Pause,
     /// Applies the suggested fix for the script's error.
     Fix,
@@ -49,6 +50,8 @@ pub struct SourceField {
     /// before the first.
     replaced: Option<Rc<str>>,
     debounce_timer: Option<Timeout>,
+    /// A field in a window without the focus reports no blur before a reload.
+    _leaving: Option<EventListener>,
 }
 
 impl Component for SourceField {
@@ -56,7 +59,18 @@ impl Component for SourceField {
     type Properties = Props;
 
     fn create(cx: &Context<Self>) -> Self {
-        Self { text: Rc::clone(&cx.props().source), replaced: None, debounce_timer: None }
+        let link = cx.link().clone();
+        let leaving = browser::document().map(|document| {
+            EventListener::new(&document, "visibilitychange", move |_| {
+                link.send_message(Msg::Pause)
+            })
+        });
+        Self {
+            text: Rc::clone(&cx.props().source),
+            replaced: None,
+            debounce_timer: None,
+            _leaving: leaving,
+        }
     }
 
     fn update(&mut self, cx: &Context<Self>, msg: Msg) -> bool {
