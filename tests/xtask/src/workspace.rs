@@ -245,10 +245,13 @@ mod tests {
         let mut lost = Vec::new();
         for package in &Workspace::read(Path::new(env!("CARGO_MANIFEST_DIR")))?.0 {
             let folder = root.join(&package.folder);
-            let has_tested_binary = package.targets.iter().any(|target| {
-                target.option == "--bin" && package.default_test_programs.contains(&target.name)
-            });
-            if !package.has_unit_tests && !has_tested_binary {
+            // A binary, or a library for wasm, may be what compiles the tests in `src`.
+            let is_compiled_from_src = |name: &String| {
+                !package.targets.iter().any(|it| it.option == "--test" && it.name == *name)
+            };
+            if !package.has_unit_tests
+                && !package.default_test_programs.iter().any(is_compiled_from_src)
+            {
                 let sources = sources_in(&folder.join("src"))?;
                 lost.extend(
                     sources.into_iter().filter(|(_, text)| text.contains("#[test]")).map(|it| it.0),

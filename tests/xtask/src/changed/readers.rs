@@ -74,6 +74,7 @@ pub const EXTRA_READERS: &[Row] = &[
     (&["core", "tests", "web"], &["tests/xtask"]),
     (&["core", "static"], &["core/tests/suite/package.rs"]),
     (&["static", "web"], &["tests/suite/hostile/markup.rs"]),
+    (&["web"], &["tests/suite/budgets.rs"]),
     (&["web/src"], &["tests/suite/layers.rs", "web/site/tests/suite/guide.rs"]),
     (&["web/site/src", "web/src", "web/view/src"], &["web/catalogue"]),
     // These tests compare the documentation with the command line.
@@ -97,7 +98,7 @@ pub const EXTRA_READERS: &[Row] = &[
     (&["core/tests/tier-keys.yaml"], &["tests/e2e/module.rs"]),
     (
         &["core/checkers/laboratory/tests/nodes"],
-        &["core/tests/suite/test_cli.rs", "tests/e2e/own_raft.rs", "web"],
+        &["core/tests/suite/test_cli.rs", "tests/e2e/editor.rs", "tests/e2e/own_raft.rs", "web"],
     ),
     (
         &["core/checkers/laboratory/tests/nodes", "core/checkers/quickjs/tests"],
