@@ -16,9 +16,12 @@ use crate::state::draft::DraftEdit;
 use crate::state::{Command, Dialog};
 use std::panic::{AssertUnwindSafe, catch_unwind};
 use switchyard_api::rng::Rng;
+use switchyard_api::script::Script;
 use switchyard_api::session::ScenarioSource;
 use switchyard_support::scope::quick_or_full;
 use switchyard_view::actions::{ACTIONS, Verb};
+use switchyard_view::effective;
+use switchyard_view::script::scripted_role;
 
 /// The number of steps of a sequence.
 const STEP_COUNT: u64 = 16;
@@ -351,9 +354,24 @@ fn screen_of(browser: &mut Browser) -> String {
         // The link begins the story anew.
         "story" => format!("{:?}", mode.story.as_ref().map(|story| &story.address)),
         "own-raft" => shown_code(browser),
+        // Periodic tasks hide the table, and a link to a practice has only its question.
+        "jobs"
+            if mode.fragment.is_some() || mode.link_params.iter().any(|it| it.0 == "practice") =>
+        {
+            state_of(browser)
+        }
         "script" | "jobs" => format!("{}\n{}", state_of(browser), browser.editor_text()),
+        // A run with a script opens with its editor, which the sender has closed.
+        "" if let Some(script) = first_script(browser) => {
+            format!("{}\n{}", state_of(browser), script.source())
+        }
         _ => state_of(browser),
     }
+}
+
+fn first_script(browser: &Browser) -> Option<Script> {
+    let session = browser.common().player.session().borrow();
+    effective::script(session.model(), scripted_role(session.model())?).cloned()
 }
 
 /// Returns what an address promises to reopen, as text.

@@ -150,12 +150,11 @@ impl Kind {
                     scenario.title = format!("Scenario {number}");
                 }
                 let text = format!("# {mark}{AWKWARD_TEXT}\n\n{}\n", scenario.to_yaml());
-                let edit = DraftEdit::Type(text.as_str().into());
-                let id = self.draft_id(browser);
-                browser.send(Command::Draft(id.clone(), edit));
+                let edit = DraftEdit::Replace(text.as_str().into());
+                browser.send(Command::Draft(self.draft_id(browser), edit));
                 browser.send(Command::OpenText(text.clone()));
                 typed = Some(text);
-                Home::Applied(id)
+                Home::Applied(self.draft_id(browser))
             }
             Self::Job => {
                 browser.request(JobsRequest::SetCell(0, Column::Name, mark.clone()));

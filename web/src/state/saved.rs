@@ -233,7 +233,7 @@ fn title_of(scenario: &Scenario) -> String {
 
 /// Returns the key of the run's scenario if it is built in. One with the user's comments is not.
 fn builtin_key(run_link: &RunLink) -> Option<&'static str> {
-    builtin::key_of(&run_link.scenario).filter(|_| run_link.source.is_none())
+    if run_link.source.is_some() { None } else { builtin::key_of(&run_link.scenario) }
 }
 
 /// The result of looking for autosaves of closed tabs.

@@ -82,11 +82,11 @@ impl EditorState {
     #[must_use]
     pub fn with_linked_draft(self, params: &LinkParams) -> Self {
         let comes_first = params.contains_key(SENT_PARAM) || self.stored.is_none();
-        match params.get(DRAFT_PARAM).filter(|_| comes_first) {
-            Some(text) => {
+        match params.get(DRAFT_PARAM) {
+            Some(text) if comes_first => {
                 Self { source: text.as_str().into(), status: ScriptStatus::Untried, ..self }
             }
-            None => self,
+            _ => self,
         }
     }
 
