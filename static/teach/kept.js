@@ -180,6 +180,14 @@ export class KeptAnswers {
 export function keepInTab(field, name, mayKeep = () => true) {
   const key = studentKey(name);
   field.value = readInTab(key) ?? "";
+  // A frozen page that Back returns to has the text from before a later visit to the form.
+  addEventListener("pageshow", ({ persisted }) => {
+    const text = readInTab(key);
+    if (persisted && mayKeep() && text !== null && text !== field.value) {
+      field.value = text;
+      field.dispatchEvent(new Event("input", { bubbles: true }));
+    }
+  });
   field.addEventListener("input", () => {
     refusedInTab.delete(key);
     if (mayKeep() && !writeInTab(key, field.value) && field.value !== "") refusedInTab.add(key);

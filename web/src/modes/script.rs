@@ -52,7 +52,7 @@ pub fn open(opening: Opening, common: &mut Common) -> Opened {
         }
         _ => None,
     };
-    editor.map_or(Opened::No, Opened::mode)
+    editor.map_or(Opened::No, |editor| Opened::mode(editor.with_last_keys(common)))
 }
 
 /// Opens the editor on the run, or on a sample scenario if the role has no effect in the run.
@@ -249,6 +249,11 @@ impl EditorState {
     }
 
     fn try_source(&mut self, source: Rc<str>, common: &mut Common) {
+        let typing_id = self.typing_id(&common.player.session().borrow(), &common.ui);
+        if common.draft(typing_id.clone()).text().is_some() {
+            common.edit_draft(typing_id, DraftEdit::Discard);
+        }
+
         let old = running_script(self.role, &common.player);
         let mut draft = draft_of(self.role, &common.player.session().borrow(), &common.ui);
         let outcome = compile(self.role, &source, old.as_ref()).and_then(|script| {

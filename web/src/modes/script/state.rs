@@ -6,7 +6,7 @@
 
 use crate::page::Common;
 use crate::state::Ui;
-use crate::state::draft::{Draft, DraftId};
+use crate::state::draft::{Draft, DraftEdit, DraftId};
 use crate::state::share::{LinkParams, SENT_PARAM};
 use std::rc::Rc;
 use switchyard_api::link::DRAFT_PARAM;
@@ -88,6 +88,24 @@ impl EditorState {
             }
             _ => self,
         }
+    }
+
+    /// Returns the name of the draft with the keys since the last pause in typing, for which a page
+    /// that is being left has no time. Other tabs do not follow it.
+    pub fn typing_id(&self, session: &Session, ui: &Ui) -> DraftId {
+        let name = draft_of(self.role, session, ui).id().key(".keys");
+        DraftId::edit_of(&name, "", &self.source)
+    }
+
+    /// Adds the keys that were typed right before the page was left.
+    #[must_use]
+    pub fn with_last_keys(self, common: &mut Common) -> Self {
+        let id = self.typing_id(&common.player.session().borrow(), &common.ui);
+        let Some(source) = common.draft(id.clone()).text().cloned() else { return self };
+        common.edit_draft(id, DraftEdit::Discard);
+        let editor = Self { source, status: ScriptStatus::Untried, ..self };
+        editor.store(DraftEdit::Type(Rc::clone(&editor.source)), common);
+        editor
     }
 
     /// Returns the editor state for a source that has not been applied yet.

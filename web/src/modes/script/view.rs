@@ -10,6 +10,7 @@ mod source_field;
 use crate::browser::{self, save};
 use crate::modes::script::state::{EditorState, ScriptRequest, ScriptStatus, draft_of};
 use crate::stage::stage;
+use crate::state::draft::DraftEdit;
 use crate::state::{Command, Scene, filter_callback};
 use crate::widgets::icons::icon;
 use crate::widgets::stylesheet::Stylesheet;
@@ -110,6 +111,9 @@ fn code_editor(
         _ => html! { scene.translate(Text::ScriptRuns) },
     };
 
+    let typing_id = state.typing_id(&scene.frame.session(), &scene.ui);
+    let ontype =
+        scene.emit.reform(move |text| Command::Draft(typing_id.clone(), DraftEdit::Type(text)));
     let ontry = scene.emit.reform(|source| Command::to_mode(ScriptRequest::TrySource(source)));
     html! {
         <section class="desk-editor" aria-labelledby="desk-title">
@@ -120,7 +124,7 @@ fn code_editor(
                 { restore_button(scene, state) }
                 { download_button(scene, state) }
             </header>
-            <SourceField key={state.role.key()} role={state.role} source={Rc::clone(&state.source)} {fault} {stopped} lang={scene.ui.lang} {ontry} />
+            <SourceField key={state.role.key()} role={state.role} source={Rc::clone(&state.source)} {fault} {stopped} lang={scene.ui.lang} {ontype} {ontry} />
             <p class="desk-note" role="status" data-testid="script-status">{ note }</p>
             { printed_output(scene, state.role) }
             { reference::sliders(scene, sliders) }

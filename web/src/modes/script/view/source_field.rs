@@ -4,7 +4,6 @@
 use crate::browser;
 use crate::widgets::code::{CodeField, LineMark, Subject};
 use crate::widgets::icons::icon;
-use gloo_events::EventListener;
 use gloo_timers::callback::Timeout;
 use std::rc::Rc;
 use switchyard_api::clock::Time;
@@ -30,13 +29,15 @@ pub struct Props {
     /// The simulated time at which `fault` halted the run, if it did.
     pub stopped: Option<Time>,
     pub lang: Lang,
+    /// Called with the text after each key, to store it.
+    pub ontype: Callback<Rc<str>>,
     /// Called with the edited source, to run it.
     pub ontry: Callback<Rc<str>>,
 }
 
 pub enum Msg {
     Edited(Rc<str>),
-    /// Typing has paused, the focus has left, or the page is being left.
+    /// Typing has paused, or the focus has left.
     Pause,
     /// Applies the suggested fix for the script's error.
     Fix,
@@ -50,8 +51,6 @@ pub struct SourceField {
     /// before the first.
     replaced: Option<Rc<str>>,
     debounce_timer: Option<Timeout>,
-    /// A field in a window without the focus reports no blur before a reload.
-    _leaving: Option<EventListener>,
 }
 
 impl Component for SourceField {
@@ -59,23 +58,13 @@ impl Component for SourceField {
     type Properties = Props;
 
     fn create(cx: &Context<Self>) -> Self {
-        let link = cx.link().clone();
-        let leaving = browser::document().map(|document| {
-            EventListener::new(&document, "visibilitychange", move |_| {
-                link.send_message(Msg::Pause)
-            })
-        });
-        Self {
-            text: Rc::clone(&cx.props().source),
-            replaced: None,
-            debounce_timer: None,
-            _leaving: leaving,
-        }
+        Self { text: Rc::clone(&cx.props().source), replaced: None, debounce_timer: None }
     }
 
     fn update(&mut self, cx: &Context<Self>, msg: Msg) -> bool {
         let new_text = match msg {
             Msg::Edited(text) => {
+                cx.props().ontype.emit(Rc::clone(&text));
                 self.text = text;
                 self.replaced = None;
                 let link = cx.link().clone();
