@@ -67,10 +67,13 @@ const FORMS: &[Form] = &[
 #[tokio::test]
 async fn every_form_finds_its_text_after_a_reload_a_link_and_back() -> Result<()> {
     with_page("forms", async |page| {
+        let mut failures = Vec::new();
         for form in sample_evenly(4, FORMS) {
-            let outcome = form.type_leave_and_return(page).await;
-            outcome.with_context(|| format!("{} in {}", form.field, form.path))?;
+            if let Err(error) = form.type_leave_and_return(page).await {
+                failures.push(format!("{} in {}: {error:#}", form.field, form.path));
+            }
         }
+        ensure!(failures.is_empty(), "{}", failures.join("\n"));
         Ok(())
     })
     .await

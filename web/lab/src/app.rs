@@ -210,7 +210,12 @@ impl Component for Lab {
             }
             Message::Editor(request) => self.on_editor_request(cx, request),
             Message::StorageChanged if self.embedded => return false,
-            Message::StorageChanged => self.drafts.follow(load_all_stored()),
+            Message::StorageChanged => {
+                self.drafts.follow(load_all_stored());
+                if let Some(target) = self.search_target.as_mut().filter(|it| it.typed) {
+                    target.condition = self.drafts.condition();
+                }
+            }
             Message::SaveFigure => self.request_figure(cx),
             Message::SaveText => self.save_text(),
             Message::Replied(reply) => self.on_reply(cx, reply),

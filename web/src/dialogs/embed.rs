@@ -332,6 +332,12 @@ impl Component for EmbedDialog {
     }
 
     fn changed(&mut self, cx: &Context<Self>, old: &Scene) -> bool {
+        // The choices may come from another tab, or from a later visit to this page.
+        if cx.props().ui != old.ui && PageChoices::read(cx.props()) != PageChoices::read(old) {
+            let PageChoices { form, theme, lang, height } = PageChoices::read(cx.props());
+            (self.form, self.theme, self.lang, self.height) = (form, theme, lang, height);
+        }
+
         // The dialog uses the simulated time at which it was opened, so new frames do not affect
         // it.
         cx.props().ui != old.ui

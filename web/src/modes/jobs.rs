@@ -195,6 +195,13 @@ impl Mode for JobTable {
         }
     }
 
+    /// Shows what another tab has typed into the same jobs. Other jobs are another run.
+    fn on_storage(&mut self, common: &mut Common) {
+        if self.screen() == Screen::Jobs && self.practice.is_none() {
+            draft::complete(self, None, &common.ui);
+        }
+    }
+
     /// Asks for a frame, before which the next slice of the solutions is simulated.
     fn on_answer(&mut self, answer: &Answer, _: &mut Common) -> Response {
         if matches!(answer, Answer::Timer(Timer::Slice)) && !self.solutions.is_complete() {
