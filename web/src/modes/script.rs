@@ -4,14 +4,14 @@
 mod state;
 mod view;
 
-pub use state::ScriptRequest;
+pub use state::{EditorState, ScriptRequest};
 
 use crate::inspector::inspector;
 use crate::page::{Common, Effect, Mode, Opened, Opening, Response};
 use crate::state::draft::DraftEdit;
 use crate::state::mode::{ModeFacts, ModeRequest};
 use crate::state::{Command, Scene, SelectedItem};
-use state::{EditorState, ScriptStatus, draft_of, followed_text, running_script};
+use state::{ScriptStatus, draft_of, followed_text, running_script};
 use std::rc::Rc;
 use switchyard_api::clock::Time;
 use switchyard_api::interpreter::script_error;
@@ -224,6 +224,10 @@ impl Mode for EditorState {
                 self.status = ScriptStatus::Untried;
             }
         }
+    }
+
+    fn on_return(&mut self, common: &mut Common) {
+        *self = self.clone().with_last_keys(common);
     }
 
     #[cfg(test)]

@@ -3,7 +3,8 @@
 use super::browser::Browser;
 use super::work::{Kind, draft_text, scenario_text};
 use crate::modes::jobs::JobsRequest;
-use crate::modes::script::ScriptRequest;
+use crate::modes::script::{EditorState, ScriptRequest};
+use crate::page::Event;
 use crate::state::Command;
 use crate::state::draft::DraftEdit;
 use crate::state::offer::SaveCommand;
@@ -134,6 +135,20 @@ fn an_older_address_with_a_broken_script_shows_the_newer_draft() {
         browser.request(ScriptRequest::TrySource("fn newer(".into()));
         browser.open_tab(&older_url);
         assert_eq!(browser.editor_text(), "fn newer(", "{url}");
+    }
+}
+
+#[test]
+fn the_keys_since_the_last_pause_return_after_a_reload_and_in_a_page_that_was_frozen() {
+    let leave: [fn(&mut Browser); 2] =
+        [Browser::reload, |browser| browser.deliver(0, Event::TabHidden(false))];
+    for come_back in leave {
+        let mut browser = Browser::open("play/#write=queue");
+        let editor = EditorState::for_role(Role::Queue, browser.common());
+        let id = editor.typing_id(&browser.common().frame.session(), browser.ui());
+        browser.send(Command::Draft(id, DraftEdit::Type("fn unfinished(".into())));
+        come_back(&mut browser);
+        assert_eq!(browser.editor_text(), "fn unfinished(");
     }
 }
 

@@ -111,6 +111,9 @@ impl Page {
             }
             Event::TabHidden(is_hidden) => {
                 common.on_visibility_change(is_hidden);
+                if !is_hidden {
+                    self.modes.tell_top(common, |mode, common| mode.on_return(common));
+                }
                 true
             }
             Event::Navigated(address) => self.navigate(address),

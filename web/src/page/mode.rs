@@ -49,6 +49,9 @@ pub trait Mode {
     /// Follows the drafts that another tab may have changed, also while the mode is suspended.
     fn on_storage(&mut self, _: &mut Common) {}
 
+    /// Takes up what was typed elsewhere while the page was hidden or frozen.
+    fn on_return(&mut self, _: &mut Common) {}
+
     /// Plays what the mode has apart from the run, at the animation frame whose time is `ms`.
     fn on_tick(&mut self, _ms: f64, _: &mut Common) {}
 

@@ -14,7 +14,7 @@ use switchyard_view::share;
 use switchyard_view::text::{Lang, Text};
 use switchyard_view::theme::Theme;
 use web_sys::{HtmlInputElement, HtmlTextAreaElement, Url};
-use yew::{Context, Event, FocusEvent, Html, TargetCast, classes, html};
+use yew::{Context, Event, FocusEvent, Html, InputEvent, TargetCast, classes, html};
 
 impl EmbedDialog {
     /// Renders the option controls. The stage is the animated picture of the run.
@@ -118,12 +118,17 @@ impl EmbedDialog {
                     }),
                 )
             });
+        // A height within the range counts at once, so that a reload does not lose it.
+        let oninput = filter_callback(&cx.link().callback(Msg::Height), |event: InputEvent| {
+            let height = event.target_dyn_into::<HtmlInputElement>()?.value().parse().ok()?;
+            HEIGHT_RANGE.contains(&height).then_some(Some(height))
+        });
         html! {
             <label>
                 <span>{ scene.translate(Text::EmbedDialogHeight) }</span>
                 <DraftInput value={self.height.map(|height| height.to_string()).unwrap_or_default()}>
                     <input type="number" inputmode="numeric" min="120" max="4000" step="10" data-testid="embed-height"
-                        placeholder={scene.translate(Text::EmbedDialogHeightAuto)} {onchange} />
+                        placeholder={scene.translate(Text::EmbedDialogHeightAuto)} {oninput} {onchange} />
                 </DraftInput>
             </label>
         }
