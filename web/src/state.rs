@@ -35,5 +35,4 @@ pub use scene::{Extras, Scene, filter_callback};
 pub use selection::{
     SelectedItem, Selection, data_about_for_event, data_about_token, parse_data_about_token,
 };
-pub use switchyard_drafts::{draft, storage};
 pub use ui::{Banner, Dialog, Overlay, Pane, Ui};

@@ -1,8 +1,6 @@
 //! The scenario editor, with the first error marked at its line, and links to the manual.
 //! Until the text is applied, the run continues and the text is saved as a draft.
 
-use crate::shell::files::pasted::DumpOffer;
-use crate::state::draft::{Draft, DraftEdit, DraftId};
 use crate::state::{Command, Scene, Ui};
 use crate::widgets::code::{CodeField, LineMark, Subject};
 use crate::widgets::field_link::field_link;
@@ -11,6 +9,7 @@ use std::rc::Rc;
 use switchyard_api::hint::truncate_for_message;
 use switchyard_api::scenario::Scenario;
 use switchyard_api::session::Session;
+use switchyard_drafts::draft::{Draft, DraftEdit, DraftId};
 use switchyard_view::caret::field_at;
 use switchyard_view::library::{self, describe_error};
 use switchyard_view::text::Text;
@@ -150,7 +149,6 @@ impl Component for ScenarioEditor {
 
         html! {
             <>
-                <DumpOffer ..scene.clone() />
                 <div class="editor">
                     <CodeField id="editor-text" subject={Subject::Scenario} text={Rc::from(&*self.text)} {mark} lang={scene.ui.lang}
                         onedit={cx.link().callback(Msg::Edited)} oncaret={cx.link().callback(Msg::Caret)} />

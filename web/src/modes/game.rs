@@ -8,7 +8,6 @@ pub use state::GameRequest;
 
 use crate::overlays::game_frame::FrameRequest;
 use crate::page::{Common, Mode, Opened, Opening, Response};
-use crate::state::draft::DraftEdit;
 use crate::state::mode::{ModeFacts, ModeRequest, Turns};
 use crate::state::picture::PictureRequest;
 use crate::state::{Command, Scene, SelectedItem};
@@ -17,6 +16,7 @@ use state::{GameState, PROGRESS, Win, level_key};
 use std::rc::Rc;
 use switchyard_api::exercise::RuleViolation;
 use switchyard_api::scenario::{Input, from_text};
+use switchyard_drafts::draft::DraftEdit;
 use switchyard_text::selected_language;
 use switchyard_view::game::{Outcome, Refusal};
 use switchyard_view::pictures::{ClickAction, Parts};

@@ -8,7 +8,6 @@ pub use state::{EditorState, ScriptRequest};
 
 use crate::inspector::inspector;
 use crate::page::{Common, Effect, Mode, Opened, Opening, Response};
-use crate::state::draft::DraftEdit;
 use crate::state::mode::{ModeFacts, ModeRequest};
 use crate::state::{Command, Scene, SelectedItem};
 use state::{ScriptStatus, draft_of, followed_text, running_script};
@@ -18,6 +17,7 @@ use switchyard_api::interpreter::script_error;
 use switchyard_api::link;
 use switchyard_api::scenario::Scenario;
 use switchyard_api::script::{Role, Script, ScriptError, compile_and_list_params};
+use switchyard_drafts::draft::DraftEdit;
 use switchyard_text::Message;
 use switchyard_view::script::{
     compile, infer_role, sample_scenario, scripted_role, trial_run_error,

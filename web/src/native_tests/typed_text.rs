@@ -6,11 +6,11 @@ use crate::modes::jobs::JobsRequest;
 use crate::modes::script::{EditorState, ScriptRequest};
 use crate::page::Event;
 use crate::state::Command;
-use crate::state::draft::DraftEdit;
 use crate::state::offer::SaveCommand;
 use switchyard_api::jobs::table::Column;
 use switchyard_api::scenario::Input;
 use switchyard_api::script::Role;
+use switchyard_drafts::draft::DraftEdit;
 
 const SCENARIO: &str = "# The night shift\nversion: 1\ntitle: Night\n\nnodes: [{name: cpu}]  # one\n\
     workload: [{tasks: [{work: 600ms}, {work: 90s}]}]\n";

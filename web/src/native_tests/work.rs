@@ -11,11 +11,11 @@ use crate::modes::own_raft::own_draft_id;
 use crate::modes::script::ScriptRequest;
 use crate::programs::playground::Playground;
 use crate::state::Command;
-use crate::state::draft::{DraftEdit, DraftId};
 use crate::state::recorder::{RecorderRequest, StoryEdit};
 use switchyard_api::jobs::table::Column;
 use switchyard_api::link::RunLink;
 use switchyard_api::script::Role;
+use switchyard_drafts::draft::{DraftEdit, DraftId};
 use switchyard_view::builder::{Change, Edit};
 
 /// The number of times that a user presses a button which goes round the earlier versions.

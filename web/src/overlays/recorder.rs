@@ -2,12 +2,12 @@
 
 use crate::dialogs::breakpoints::category_text;
 use crate::page_url;
-use crate::state::draft::Draft;
 use crate::state::recorder::{Recorder, RecorderRequest, StoryEdit};
 use crate::state::{Command, Scene};
 use crate::widgets::form::{checkbox, labelled_select};
 use crate::widgets::icons::icon;
 use crate::widgets::stylesheet::Stylesheet;
+use switchyard_drafts::draft::Draft;
 use switchyard_view::embed::EmbedOptions;
 use switchyard_view::embed::snippet::{Snippet, SnippetForm};
 use switchyard_view::numbers::format_duration;

@@ -3,10 +3,10 @@
 use crate::background::WorkerJob;
 use crate::state::column_mapping::ColumnDialog;
 use crate::state::saved::SavedRun;
-use crate::state::storage::Write;
 use std::rc::Rc;
 use switchyard_api::import::table::ColumnMap;
 use switchyard_api::link::RunLink;
+use switchyard_drafts::storage::Write;
 use switchyard_view::pictures::ClickAction;
 use switchyard_view::worker::raft::RaftJob;
 use web_sys::File;

@@ -7,9 +7,9 @@ use crate::shell::host_messages::HostRequest;
 use crate::state::Command;
 use crate::state::column_mapping::ColumnDialog;
 use crate::state::saved::SavedRun;
-use crate::state::storage::Write;
 use std::collections::BTreeSet;
 use std::rc::Rc;
+use switchyard_drafts::storage::Write;
 use switchyard_view::actions::Action;
 use switchyard_view::library::OpenResult;
 

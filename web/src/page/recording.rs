@@ -4,9 +4,9 @@ use super::Common;
 use super::effect::Job;
 use super::tool::Tool;
 use crate::state::Command;
-use crate::state::draft::{Draft, DraftEdit, DraftId};
 use crate::state::recorder::{Recorder, RecorderRequest, StoryEdit};
 use std::rc::Rc;
+use switchyard_drafts::draft::{Draft, DraftEdit, DraftId};
 use switchyard_view::story::Recording;
 use switchyard_view::text::Text;
 

@@ -3,8 +3,8 @@
 use super::Common;
 use crate::dialogs::editor;
 use crate::state::Dialog;
-use crate::state::draft::DraftEdit;
 use switchyard_api::session::ScenarioSource;
+use switchyard_drafts::draft::DraftEdit;
 use switchyard_view::library::OpenError;
 
 impl Common {

@@ -1,7 +1,5 @@
 //! The exercise that a run is for, and its grade so far.
 
-use super::draft::{Draft, DraftEdit, DraftId};
-use super::storage::Storage;
 use std::collections::BTreeMap;
 use std::rc::Rc;
 use switchyard_api::clock::Time;
@@ -9,6 +7,8 @@ use switchyard_api::exercise::{
     Assignment, Design, Exercise, Grade, RuleViolation, design_in_code,
 };
 use switchyard_api::scenario::{Scenario, Step, from_text};
+use switchyard_drafts::draft::{Draft, DraftEdit, DraftId};
+use switchyard_drafts::storage::Storage;
 use switchyard_view::text::Lang;
 
 /// Local storage key for the completion codes (proofs of solved exercises) and the answers to

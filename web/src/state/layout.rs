@@ -1,7 +1,7 @@
 //! The page layout, including the panel height and the pinned panel. It is persisted in local
 //! storage.
 
-use super::storage::Storage;
+use switchyard_drafts::storage::Storage;
 use switchyard_view::numbers;
 use switchyard_view::panel::Tab;
 

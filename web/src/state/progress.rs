@@ -1,6 +1,6 @@
 //! The best results in the levels of a game, which the browser keeps.
 
-use super::storage::Storage;
+use switchyard_drafts::storage::Storage;
 
 /// The best score in each level of a game. A lower score is better.
 ///

@@ -1,6 +1,6 @@
 //! The story that is being recorded, and the requests about it.
 
-use super::draft::Draft;
+use switchyard_drafts::draft::Draft;
 use switchyard_view::pictures::Parts;
 use switchyard_view::story::Recording;
 

@@ -2,9 +2,9 @@
 //! figure for that page starts with them.
 
 use super::HEIGHT_RANGE;
-use crate::state::draft::{Draft, DraftEdit, DraftId};
 use crate::state::{Command, Scene};
 use serde::{Deserialize, Serialize};
+use switchyard_drafts::draft::{Draft, DraftEdit, DraftId};
 use switchyard_view::embed::snippet::SnippetForm;
 use switchyard_view::text::Lang;
 use switchyard_view::theme::Theme;

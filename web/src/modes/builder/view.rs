@@ -12,6 +12,7 @@ mod settings;
 
 use crate::dialogs::editor::ScenarioEditor;
 use crate::modes::builder::state::{BuildRequest, BuilderState, SystemPart};
+use crate::shell::files::pasted::DumpOffer;
 use crate::stage::system;
 use crate::state::{Command, Scene};
 use crate::widgets::fault_bars::{FaultEditing, FaultRequest, fault_bars};
@@ -31,7 +32,7 @@ pub fn builder(scene: &Scene, state: &BuilderState) -> Html {
             <div class="builder-main">
                 <header>{ system::headline(scene, &on_select) }{ tools(scene, state) }</header>
                 if state.shows_yaml {
-                    <div class="builder-yaml"><ScenarioEditor key={format!("{}/{}", state.run_id, state.inputs.len())} ..scene.clone() /></div>
+                    <div class="builder-yaml"><DumpOffer key="offer" ..scene.clone() /><ScenarioEditor key={format!("{}/{}", state.run_id, state.inputs.len())} ..scene.clone() /></div>
                 } else {
                     { system::diagram(scene, selection::selected_target(scene, state), &on_select) }
                     <div class="builder-results">

@@ -2,11 +2,11 @@
 
 use crate::address::Address;
 use crate::state::progress::Progress;
-use crate::state::storage::Storage;
 use std::rc::Rc;
 use switchyard_api::clock::Time;
 use switchyard_api::exercise::{Assignment, LEVELS};
 use switchyard_api::scenario::{Step, from_text};
+use switchyard_drafts::storage::Storage;
 use switchyard_view::game::{Ending, Game, Outcome};
 
 /// The fewest moves with which each built-in level has been solved.

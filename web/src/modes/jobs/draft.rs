@@ -5,12 +5,12 @@ use super::practice::PracticeRequest;
 use super::state::{Demands, JobTable, JobsRequest, SettingField};
 use crate::page::Common;
 use crate::state::Ui;
-use crate::state::draft::{Draft, DraftEdit, DraftId};
 use serde::{Deserialize, Serialize};
 use switchyard_api::jobs::practice::JOB_COUNT;
 use switchyard_api::jobs::table::Row;
 use switchyard_api::jobs::{JOBS_MAX, SchedulingMethod, Settings};
 use switchyard_api::scenario::AdmissionOrder;
+use switchyard_drafts::draft::{Draft, DraftEdit, DraftId};
 
 /// A table as it is stored, in JSON.
 #[derive(Default, PartialEq, Serialize, Deserialize)]

@@ -5,9 +5,9 @@
 //! | `.raft-1.passed`, `.raft-1.failed` | the fingerprint of the last code with that result |
 //! | `.raft-1.provisional` | the code that has passed so far, until its test ends |
 
-use crate::state::draft::{Draft, DraftId};
-use crate::state::storage::Storage;
 use std::rc::Rc;
+use switchyard_drafts::draft::{Draft, DraftId};
+use switchyard_drafts::storage::Storage;
 use switchyard_own_raft::Stage;
 use switchyard_view::own_raft::RaftAddress;
 

@@ -3,8 +3,8 @@
 use super::playback::Playback;
 use super::{Exercise, OwnRaft, Problem, Tab};
 use crate::page::{Common, Effect};
-use crate::state::draft::DraftEdit;
 use std::rc::Rc;
+use switchyard_drafts::draft::DraftEdit;
 use switchyard_own_raft::{SharedRaft, Stage};
 use switchyard_text::Text as Bilingual;
 use switchyard_view::own_raft::RaftAddress;

@@ -6,12 +6,12 @@
 
 use crate::page::Common;
 use crate::state::Ui;
-use crate::state::draft::{Draft, DraftEdit, DraftId};
 use crate::state::share::{LinkParams, SENT_PARAM};
 use std::rc::Rc;
 use switchyard_api::link::DRAFT_PARAM;
 use switchyard_api::script::{Role, Script, ScriptError};
 use switchyard_api::session::Session;
+use switchyard_drafts::draft::{Draft, DraftEdit, DraftId};
 use switchyard_view::effective;
 use switchyard_view::player::Player;
 use switchyard_view::script::scripted_role;

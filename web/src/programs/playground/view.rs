@@ -22,6 +22,7 @@ use crate::overlays::protocols::{ProtocolChooser, protocols};
 use crate::overlays::race::race;
 use crate::overlays::{exercise, recorder};
 use crate::panels::panels;
+use crate::shell::files::pasted::DumpOffer;
 use crate::shell::headline::headline;
 use crate::stage::stage;
 use crate::state::{Dialog, Overlay, Scene, SelectedItem};
@@ -87,7 +88,7 @@ pub(super) fn dialog(scene: &Scene) -> Html {
         Dialog::Templates => templates_dialog(scene),
         Dialog::Scenarios => html! { <ScenarioChooser ..scene.clone() /> },
         Dialog::Editor => {
-            html! { <Modal scene={scene.clone()} title={Text::EditorTitle} name="editor"><ScenarioEditor ..scene.clone() /></Modal> }
+            html! { <Modal scene={scene.clone()} title={Text::EditorTitle} name="editor"><DumpOffer ..scene.clone() /><ScenarioEditor ..scene.clone() /></Modal> }
         }
         Dialog::Branches => html! { <Branches ..scene.clone() /> },
         Dialog::Breakpoints => html! { <BreakpointsDialog ..scene.clone() /> },
