@@ -86,6 +86,13 @@ async fn keys_and_a_finger_earn_three_stars() -> Result<()> {
         page.press(&[Key::Backspace]).await?;
         page.expect_text("game-words", &["G goes to w2, and waits 0 s", "H has arrived"]).await?;
 
+        // No key waits for the board to show the move before it.
+        page.load("play/#schedule=2").await?;
+        page.find("option-0").await?;
+        let burst = "for (const key of arguments[0]) document.dispatchEvent(new KeyboardEvent('keydown', { key }))";
+        page.evaluate::<()>(burst, vec![json!(beat::levels()[1].optimal_moves)]).await?;
+        page.expect_text("card-you", &["★★★"]).await?;
+
         // The clicked button goes away, and the keys still reach the game.
         page.load("play/#schedule=1").await?;
         page.click("option-3").await?;

@@ -29,7 +29,7 @@ pub(super) fn listeners(cx: &Context<App>, address: &Address) -> Vec<EventListen
     let (frontend, link) = (cx.props().frontend, cx.link().clone());
     let mut listeners = vec![
         EventListener::new(&window, "hashchange", move |_| frontend.announce_address(&link)),
-        listen(&document, "keydown", read_shortcut),
+        listen(&document, "keydown", read_key),
         column_listener(cx, &window),
         listen(&document, "visibilitychange", |_| {
             Some(Msg::Event(Event::TabHidden(browser::document()?.hidden())))
@@ -71,9 +71,12 @@ fn column_listener(cx: &Context<App>, window: &EventTarget) -> EventListener {
     })
 }
 
-fn read_shortcut(event: &web_sys::Event) -> Option<Msg> {
-    let action =
-        keyboard::action_for(event.dyn_ref()?).filter(|it| keyboard::allows_shortcut(it))?;
+fn read_key(event: &web_sys::Event) -> Option<Msg> {
+    let key = event.dyn_ref()?;
+    let page_event = match keyboard::action_for(key).filter(|it| keyboard::allows_shortcut(it)) {
+        Some(action) => Event::Shortcut(action),
+        None => Event::Command(Box::new(keyboard::level_command(key)?)),
+    };
     event.prevent_default();
-    Some(Msg::Event(Event::Shortcut(action)))
+    Some(Msg::Event(page_event))
 }

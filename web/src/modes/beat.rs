@@ -6,13 +6,13 @@
 
 mod state;
 mod board;
-mod keys;
 mod view;
 
 pub use state::BeatRequest;
 
 use crate::overlays::game_frame::FrameRequest;
 use crate::page::{Common, Effect, Mode, Opened, Opening, Response};
+use crate::shell::keyboard::TypedSymbol;
 use crate::state::mode::{ModeFacts, ModeRequest};
 use crate::state::{Command, Dialog, Scene};
 use state::{BeatState, PROGRESS};
@@ -87,6 +87,12 @@ impl Mode for BeatState {
     }
 
     fn on_request(&mut self, request: &ModeRequest, common: &mut Common) -> Response {
+        if let Some(TypedSymbol(symbol)) = request.get() {
+            let Some(option) = self.play.option_with_symbol(symbol) else {
+                return Response::Unchanged;
+            };
+            self.make_move(option, common);
+        }
         match request.get() {
             Some(BeatRequest::Move(option)) => self.make_move(option, common),
             Some(BeatRequest::Open(index)) => self.open_level(index, common),

@@ -5,6 +5,7 @@
 
 use super::host_messages;
 use crate::browser::{self, key_name};
+use crate::state::Command;
 use gloo_events::{EventListener, EventListenerOptions, EventListenerPhase};
 use switchyard_view::actions::{ACTIONS, Action, find_action};
 use wasm_bindgen::JsCast;
@@ -45,6 +46,29 @@ pub fn action_for(event: &KeyboardEvent) -> Option<&'static Action> {
 pub fn allows_shortcut(action: &Action) -> bool {
     !["cluster", "own-raft", "beat"].into_iter().any(browser::element_exists)
         || ["help", "palette", "language", "share", "back"].contains(&action.key)
+}
+
+/// A letter or a digit that was typed in the game of scheduling. The game looks up its move, because
+/// the board on the screen may be a move behind.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub struct TypedSymbol(pub char);
+
+/// Returns the command of a key in the game of scheduling: a task's letter or a worker's number
+/// makes its move, and Backspace takes one back.
+pub fn level_command(event: &KeyboardEvent) -> Option<Command> {
+    let shows_board = browser::element_exists("beat") && !browser::element_exists("game-list");
+    if !shows_board || event.alt_key() || !is_meant_for_page(event) {
+        return None;
+    }
+    match (event.ctrl_key() || event.meta_key(), &*event.key()) {
+        (true, "z") | (false, "Backspace") => Some(Command::Undo),
+        // A key that is held down must not deal one task after another.
+        (false, key) if !event.repeat() => {
+            let symbol = key.parse().ok().filter(char::is_ascii_alphanumeric)?;
+            Some(Command::to_mode(TypedSymbol(symbol)))
+        }
+        _ => None,
+    }
 }
 
 /// Returns whether a key or a paste is for the page as a whole, and not for a field or a dialog.
@@ -125,7 +149,20 @@ fn is_key_consumed(event: &KeyboardEvent, key: &str) -> bool {
 #[cfg(test)]
 mod tests {
     use super::*;
+    use switchyard_api::exercise::beat::{self, Play};
     use switchyard_view::actions::shortcut_label;
+
+    #[test]
+    fn no_move_of_a_level_is_the_key_that_shares_it() {
+        let share = find_action("share").unwrap().shortcuts[0].parse().unwrap();
+        for level in beat::levels() {
+            let mut play = Play::new(level);
+            for symbol in level.optimal_moves.chars() {
+                assert_eq!(play.option_with_symbol(share), None, "{}", level.key);
+                play = play.with_move(play.option_with_symbol(symbol).unwrap()).unwrap();
+            }
+        }
+    }
 
     #[test]
     fn keys_are_spelled_as_in_the_table() {

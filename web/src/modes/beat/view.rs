@@ -2,7 +2,6 @@
 //! ending, and the bar with the player's moves.
 
 use super::board::board;
-use super::keys::keys;
 use super::state::{BeatRequest, BeatState, PROGRESS};
 use crate::overlays::exercise::student;
 use crate::overlays::game_frame::{self, FrameRequest, LevelEntry, Levels, button, code_details};
@@ -35,7 +34,6 @@ pub fn level(scene: &Scene, state: &BeatState) -> Html {
                 <section class="game-stage" id="stage" data-testid="stage" aria-label={scene.translate(Text::BeatBoard)} tabindex="-1">{ stage }</section>
             }
             { bar(scene, state, ending.as_ref()) }
-            if !state.shows_list { { keys(scene, state) } }
         </div>
     }
 }
