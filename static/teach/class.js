@@ -5,6 +5,8 @@ import { ask, built, lang, part, serve, showNotes } from "./tool.js";
 
 /** An element of HTML up to its end tag, or a word. */
 const SNIPPET_OR_LINK = /<([a-z-]+)\s[\s\S]*?<\/\1>|\S+/gi;
+/** The number of rows that are shown together. A browser takes over a second to lay out 5,000. */
+const PAGE_ROWS = 400;
 const tool = part(document, "#class-tool", HTMLElement);
 
 /**
@@ -45,10 +47,33 @@ for (const system of /** @type {const} */ (["canvas", "moodle"])) {
   link.addEventListener("click", () => showNotes(systemNotes, report?.[`${system}_notes`] ?? []));
 }
 
+const table = part(tool, ".table-wrapper", HTMLElement);
+const pages = part(tool, "[data-testid=class-rows]", HTMLSelectElement);
+pages.addEventListener("change", showPage);
+
+/** Offers the pages of the table, and stays on the chosen one if it is still there. */
+function listPages() {
+  const [rowCount, chosen] = [table.querySelectorAll("tbody tr").length, pages.selectedIndex];
+  pages.replaceChildren();
+  for (let first = 0; first < rowCount; first += PAGE_ROWS) {
+    pages.add(new Option(`${first + 1}–${Math.min(first + PAGE_ROWS, rowCount)}`, String(first + 1)));
+  }
+  pages.selectedIndex = Math.max(0, Math.min(chosen, pages.length - 1));
+}
+
+/** Hides the rows of the other pages on the screen. A printout has them all. */
+function showPage() {
+  for (const [index, row] of table.querySelectorAll("tbody tr").entries()) {
+    row.classList.toggle("off-page", Math.floor(index / PAGE_ROWS) !== pages.selectedIndex);
+  }
+}
+
 /** @param {import("switchyard").ClassReport} graded */
 function show(graded) {
   report = graded;
-  part(tool, ".table-wrapper", HTMLElement).replaceChildren(built(graded.table));
+  table.replaceChildren(built(graded.table));
+  listPages();
+  showPage();
   showNotes(systemNotes, []);
   offer("class-csv", graded.csv);
   offer("class-canvas", graded.canvas);

@@ -210,6 +210,15 @@ async fn pasted_codes_become_a_table_and_a_gradebook() -> Result<()> {
         page.click("class-check").await?;
         page.expect_text("class-table", &["has rounded these ids", "Student A", "Student B"]).await?;
 
+        let large_class: String = (1..=401).map(|number| format!("S{number}\t{log_code}\n")).collect();
+        let paste = "document.querySelector('[name=text]').value = arguments[0]";
+        page.evaluate::<()>(paste, vec![large_class.into()]).await?;
+        page.click("class-check").await?;
+        page.expect_text("class-status", &["401"]).await?;
+        page.select_option("class-rows", "401").await?;
+        let shown = "[...document.querySelectorAll('.codes tbody tr')].filter((row) => row.checkVisibility())";
+        page.wait_for_js("the last row alone", &format!("{shown}.length === 1")).await?;
+
         // "姓名,完成码" and "甲," in GBK.
         let bytes = [b"\xd0\xd5\xc3\xfb,\xcd\xea\xb3\xc9\xc2\xeb\n\xbc\xd7,", log_code.as_bytes()].concat();
         let file = scratch_dir()?.join("class.csv");

@@ -266,8 +266,6 @@ const cases = [
   {
     form: "class table",
     input: "5,000 students",
-    // The browser lays out the whole table at once.
-    knownMs: 1200,
     path: "embed/guide/en/class.html",
     steps: [
       see("#class-tool:not([hidden])"),
