@@ -189,6 +189,16 @@ impl Draft {
         }
     }
 
+    /// Replaces `old` by `new` in the edits of other bases, because the user has continued that
+    /// text here. The next [`Self::apply`] stores them.
+    pub fn continue_edits(&mut self, old: &str, new: &Rc<str>) {
+        for version in &mut self.others {
+            if *version.base != *NO_BASE && *version.text == *old {
+                version.text = Rc::clone(new);
+            }
+        }
+    }
+
     fn restore_earlier(&mut self) {
         let is_other = |version: &Version| Some(&version.text) != self.text.as_ref();
         let Some(index) = self.others.iter().position(is_other) else { return };

@@ -273,6 +273,11 @@ impl EditorState {
         });
 
         if common.ui.exercise.is_some() || !self.is_given(&source, common) {
+            // Without a script, the editor has opened with the newest edit of any script.
+            if old.is_none() && draft.text() == Some(&self.source) {
+                draft.continue_edits(&self.source, &source);
+            }
+
             // The stored draft is tied to the running script, so move it to the new version.
             let running = running_script(self.role, &common.player);
             draft.rebase(running.as_ref().map_or("", Script::source));

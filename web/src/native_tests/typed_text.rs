@@ -139,6 +139,24 @@ fn an_older_address_with_a_broken_script_shows_the_newer_draft() {
 }
 
 #[test]
+fn an_edit_that_is_continued_in_a_new_editor_shows_at_its_older_address() {
+    let mut browser = Browser::open("play/#write=queue");
+    browser.request(ScriptRequest::TrySource(browser.editor_text().into()));
+    browser.request(ScriptRequest::TrySource("fn older(".into()));
+    browser.wait();
+    assert!(browser.scenario().has_script());
+    let older_url = browser.url().to_owned();
+
+    browser.open_tab("play/#write=queue");
+    assert_eq!(browser.editor_text(), "fn older(");
+    for text in ["fn older(", "fn newer("] {
+        browser.request(ScriptRequest::TrySource(text.into()));
+    }
+    browser.open_tab(&older_url);
+    assert_eq!(browser.editor_text(), "fn newer(");
+}
+
+#[test]
 fn the_keys_since_the_last_pause_return_after_a_reload_and_in_a_page_that_was_frozen() {
     let leave: [fn(&mut Browser); 2] =
         [Browser::reload, |browser| browser.deliver(0, Event::TabHidden(false))];
