@@ -40,7 +40,7 @@ const URLS: [&str; 16] = [
     "play/#raft&student=ada",
     "play/#raft&student=bo",
     "play/#exercise=queues",
-    "play/?exercise=design-headroom&student=ada",
+    "play/?exercise=design-backlog&student=ada",
     "play/?exercise=write-shortest",
     "play/#cluster",
 ];

@@ -102,7 +102,7 @@ impl Kind {
             Self::Script | Self::BrokenScript if mode != "script" => {
                 browser.send(Command::OpenSampleScript(Role::Queue))
             }
-            Self::Design if mode != "brief" => follow_fragment(browser, "exercise=design-headroom"),
+            Self::Design if mode != "brief" => follow_fragment(browser, "exercise=design-backlog"),
             Self::Story => {
                 if mode == "game" {
                     browser.choose("raft-sandbox");
@@ -172,7 +172,7 @@ impl Kind {
             }
             Self::Design => {
                 let change = Change {
-                    path: "workload.0.queue_limit".to_owned(),
+                    path: "workload.1.queue_limit".to_owned(),
                     yaml: (700 + number).to_string(),
                 };
                 browser.request(BriefRequest::Change(Ok(change)));
