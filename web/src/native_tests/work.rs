@@ -153,6 +153,11 @@ impl Kind {
                 let edit = DraftEdit::Replace(text.as_str().into());
                 browser.send(Command::Draft(self.draft_id(browser), edit));
                 browser.send(Command::OpenText(text.clone()));
+                // A level refuses the text, and the editor of a script may apply its own draft.
+                let running = browser.scenario();
+                if running.seed == scenario.seed && !running.has_script() {
+                    assert_eq!(scenario_text(browser), text);
+                }
                 typed = Some(text);
                 Home::Applied(self.draft_id(browser))
             }
