@@ -4,7 +4,7 @@
 //! The description continues in [`mod@switchyard_api::exercise`].
 
 pub use switchyard_api::exercise::{
-    AllowedChange, Assignment, CodeError, CodeExerciseRules, Design, DesignBrief, Exercise,
-    ExerciseFile, Goal, Grade, GradingState, Judge, LocalisedText, ReplayMatch, RuleViolation,
-    SeedResult, Test, TestVerdict, VerifiedSolution, verify,
+    AllowedChange, AllowedPolicies, Assignment, CodeError, CodeExerciseRules, Design, DesignBrief,
+    Exercise, ExerciseFile, Goal, Grade, GradingState, Judge, LocalisedText, ReplayMatch,
+    RuleViolation, SeedResult, Test, TestVerdict, VerifiedSolution, verify,
 };

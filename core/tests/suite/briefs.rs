@@ -256,6 +256,9 @@ fn invalid_files_are_refused_with_the_reason() {
     let many = format!("changes:{}", "\n  - {path: nodes.0.speed, range: 1..2}".repeat(30));
     for (old, new, reason) in [
         ("nodes.0.count", "script.0.at", "cannot change"),
+        ("nodes.0.count", "'script[0].at'", "cannot change"),
+        ("nodes.0.count", "seed", "cannot change"),
+        ("budget: 5", "policies: {queue: [fcfs]}", "other kinds"),
         ("nodes.0.count", "nodes.0.cuont", "cuont"),
         ("nodes.0.count", "nodes.0.cpu", "only once"),
         ("1..8", "8..1", "needs a range"),
@@ -270,4 +273,37 @@ fn invalid_files_are_refused_with_the_reason() {
         let error = Assignment::parse(&OWN.edited(old, new)).unwrap_err();
         assert!(error.contains(reason), "{new}: {error}");
     }
+}
+
+#[test]
+fn a_design_may_change_the_protocol_and_the_network() {
+    let assignment = Assignment::parse(
+        "
+task: Elect a new leader quickly.
+scenario:
+  version: 1
+  until: 5s
+  nodes: [{count: 2}]
+  workload: [{arrivals: {poisson: {rate: 5}}, service: 100ms}]
+  network: {latency: 10ms}
+  control: {raft: {nodes: 5, election_timeout_min: 1s, election_timeout_max: 1001ms}}
+  script: [{at: 3s, crash: leader}]
+changes:
+  - {path: control.raft.election_timeout_min, range: 20ms..1s}
+  - {path: control.raft.election_timeout_max, range: 20ms..2s}
+  - {path: network.latency, range: 1ms..10ms}
+  - {path: context_switch, range: 0ms..5ms}
+tests: [{metric: all.wait.max, max: 0.4}]
+",
+    )
+    .unwrap();
+    let brief = assignment.brief().unwrap();
+    assert!(!brief.is_passed(&brief.check(&Design::default()).unwrap()));
+
+    let quick = design(
+        "{control.raft.election_timeout_min: 100ms, control.raft.election_timeout_max: 200ms, \
+         network.latency: 2ms}",
+    );
+    let code = assignment.design_code(&quick, &brief.check(&quick).unwrap()).unwrap();
+    assert_eq!(assignment.verify(&code).unwrap().replayed, ReplayMatch::Same);
 }

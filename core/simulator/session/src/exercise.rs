@@ -46,6 +46,7 @@
 
 mod file;
 mod rules;
+mod allowed_policies;
 mod custom;
 mod address;
 mod assignment;
@@ -61,6 +62,7 @@ mod released;
 pub mod puzzle;
 pub mod beat;
 
+pub use allowed_policies::AllowedPolicies;
 pub use assignment::Assignment;
 pub use brief::{BRIEFS, DesignBrief};
 pub use code_exercise::{CODE_EXERCISES, CodeExerciseRules};
@@ -136,6 +138,8 @@ pub struct Exercise {
     pub scenario: Scenario,
     /// The names of the allowed inputs.
     pub may: Vec<String>,
+    /// The policies that the inputs may set.
+    pub policies: AllowedPolicies,
     /// The maximum number of inputs.
     pub inputs_max: usize,
     /// Predicates that must become true in this order.
@@ -169,7 +173,7 @@ pub struct Grade {
 pub enum RuleViolation {
     /// The number of inputs exceeds the contained limit.
     TooMany(usize),
-    /// The named input is not allowed.
+    /// The named input or policy is not allowed.
     MayNot(String),
     /// The scenario does not accept the inputs.
     Wrong(Problem),
@@ -288,7 +292,7 @@ impl Exercise {
         Ok(grade)
     }
 
-    /// Checks that the number and kinds of `inputs` are allowed.
+    /// Checks that the number and kinds of `inputs`, and the policies that they set, are allowed.
     fn check_inputs(&self, inputs: &[Step]) -> Result<(), RuleViolation> {
         if inputs.len() > self.inputs_max {
             return Err(RuleViolation::TooMany(self.inputs_max));
@@ -298,10 +302,15 @@ impl Exercise {
         if inputs.iter().any(|step| step.input.has_script()) {
             return Err(RuleViolation::MayNot(switchyard_policies::script::KEY.to_owned()));
         }
-        match inputs.iter().find(|step| !self.allows(&step.input)) {
-            Some(step) => Err(RuleViolation::MayNot(input_name(&step.input))),
-            None => Ok(()),
+        for Step { input, .. } in inputs {
+            if !self.allows(input) {
+                return Err(RuleViolation::MayNot(input_name(input)));
+            }
+            if let Some(key) = self.policies.refused_key(input) {
+                return Err(RuleViolation::MayNot(key.to_owned()));
+            }
         }
+        Ok(())
     }
 
     /// Returns whether `input` is of an allowed kind. A task or a delay must be the one that the

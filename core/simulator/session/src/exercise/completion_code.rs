@@ -444,6 +444,22 @@ mod tests {
     }
 
     #[test]
+    fn a_code_with_a_policy_that_the_exercise_does_not_offer_is_refused() {
+        let text = "{task: Respond quickly., may: [set_queue], inputs_max: 1,
+            scenario: {version: 1, until: 20s, nodes: [{name: cpu}],
+                workload: [{tasks: [{work: 10s}, {work: 1s}]}]},
+            end: [all.response.mean < 3s], policies: {queue: [round_robin]}}";
+        let assignment = crate::exercise::Assignment::parse(text).unwrap();
+        let verify = |policy: &str| {
+            let inputs = format!("[{{at: 1ms, set_queue: {policy}}}]");
+            assignment.verify(&forged(assignment.name(), &inputs)).err()
+        };
+        assert_eq!(verify("{round_robin: {quantum: 1s}}"), None);
+        let foul = RuleViolation::MayNot("processor_sharing".to_owned());
+        assert_eq!(verify("processor_sharing"), Some(CodeError::Foul(foul)));
+    }
+
+    #[test]
     fn a_code_names_the_version_of_its_exercise() {
         let inputs =
             from_text::<Vec<Step>>("[{at: 4s, isolate: n1}, {at: 8s, heal: all}]").unwrap();

@@ -3,6 +3,7 @@
 use super::file::{ALLOWED_INPUTS, ExerciseFile};
 use serde_json::Value;
 use switchyard_base::hint;
+use switchyard_scenario::is_default;
 use switchyard_text::{Message, message};
 use xxhash_rust::xxh64::xxh64;
 
@@ -84,6 +85,7 @@ fn check_kind(file: &ExerciseFile) -> Result<(), Message> {
             "may 中有“{name}”：可用的有 {allowed}"
         ));
     }
+    file.policies.check(&file.may)?;
 
     let goal_count = file.goals().count();
     let choice_count = file.choices.len();
@@ -121,6 +123,9 @@ pub(super) fn name(file: &ExerciseFile) -> Result<String, Message> {
     }
     if file.is_brief() {
         rules = serde_json::json!([rules, file.changes, file.budget]);
+    }
+    if !is_default(&file.policies) {
+        rules = serde_json::json!([rules, file.policies]);
     }
     rules.sort_all_objects();
     // The shift keeps 48 bits, which are 12 hex digits.

@@ -7,9 +7,10 @@ use switchyard_base::quantity;
 use switchyard_scenario::{Bounds, Problem, Scenario, ScenarioError, is_default};
 use switchyard_text::{Message, message};
 
-/// The sections of a scenario that a design may change. The others hold the faults, the seed and
-/// the length of the run.
-const SECTIONS: [&str; 5] = ["nodes", "workload", "services", "autoscale", "policies"];
+/// The keys of a scenario that hold no setting. A brief supplies the seeds and the goals, the script
+/// is what happens to a design, and the others do not affect a run.
+const FIXED_KEYS: [&str; 8] =
+    ["seed", "expect", "script", "version", "title", "summary", "notes", "lanes"];
 /// The maximum number of choices for one setting.
 const CHOICES_MAX: usize = 64;
 
@@ -114,11 +115,12 @@ impl AllowedChange {
     /// Checks that the change names a setting of `start`, and offers a value that fits it.
     pub(super) fn check(&self, start: &Scenario) -> Result<(), Message> {
         let path = truncate_for_message(&self.path);
-        if !self.path.split_once('.').is_some_and(|(section, _)| SECTIONS.contains(&section)) {
-            let sections = SECTIONS.join(", ");
+        let dotted = self.path.replace(']', "");
+        if dotted.split(['.', '[']).next().is_some_and(|key| FIXED_KEYS.contains(&key)) {
+            let keys = FIXED_KEYS.join(", ");
             return Err(message!(
-                "a design cannot change {path:?}: expected a path under {sections}",
-                "设计不能修改“{path}”：路径应位于 {sections} 之下"
+                "a design cannot change {path:?}: expected a path outside {keys}",
+                "设计不能修改“{path}”：路径不能位于 {keys} 之下"
             ));
         }
         let mut error = message!(

@@ -1,6 +1,7 @@
 //! The file format of exercises, built-in or written by a teacher: the rules and the texts shown to
 //! the student.
 
+use super::allowed_policies::AllowedPolicies;
 use super::design::AllowedChange;
 use super::level::Ending;
 use serde::{Deserialize, Serialize};
@@ -66,6 +67,9 @@ pub struct ExerciseFile {
     /// The allowed inputs, a subset of [`ALLOWED_INPUTS`].
     #[serde(skip_serializing_if = "is_default")]
     pub may: Vec<String>,
+    /// The policies among which `set_queue`, `set_balance` and `set_place` choose.
+    #[serde(skip_serializing_if = "is_default")]
+    pub policies: AllowedPolicies,
     /// The maximum number of inputs.
     #[serde(skip_serializing_if = "is_default")]
     pub inputs_max: usize,
@@ -310,6 +314,7 @@ impl ExerciseFile {
     /// Returns whether the file has a key of a prediction, or of an exercise that inputs solve.
     pub(super) fn has_input_fields(&self) -> bool {
         self.goals().count() + self.choices.len() + self.may.len() + self.inputs_max > 0
+            || !is_default(&self.policies)
     }
 
     /// Returns whether the file is meant as a design brief, valid or not.

@@ -104,6 +104,9 @@ mod tests {
             brief,
             scenario
         ]);
+        if file.policies != Default::default() {
+            rules = serde_json::json!([rules, file.policies]);
+        }
         rules.sort_all_objects();
         xxh64(rules.to_string().as_bytes(), 0)
     }

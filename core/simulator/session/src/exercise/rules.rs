@@ -50,6 +50,7 @@ impl ExerciseFile {
             key,
             version,
             may,
+            policies: self.policies.clone(),
             inputs_max,
             reach: reach?,
             never: never?,

@@ -200,6 +200,31 @@ fn a_teachers_level_has_limits() {
     assert!(Assignment::new(without_control).unwrap_err().contains("cannot allow remove_node"));
 }
 
+#[test]
+fn a_limit_on_policies_is_checked_and_belongs_to_the_rules() {
+    let parse = |keys: &str| {
+        Assignment::parse(&format!(
+            "{{task: Wait less., scenario: convoy-fcfs, set: [until=30s], may: [set_queue], \
+             inputs_max: 1, end: [all.wait.mean < 3s], {keys}}}"
+        ))
+    };
+    let limited = parse("policies: {queue: [sjf]}").unwrap();
+    assert_ne!(limited.name(), parse("").unwrap().name());
+    assert_ne!(limited.name(), parse("policies: {queue: [sjf, srtf]}").unwrap().name());
+    assert_eq!(parse("policies: {}").unwrap().name(), parse("").unwrap().name());
+    assert_eq!(Assignment::parse(&limited.link()).unwrap().file(), limited.file());
+
+    for (policies, reason) in [
+        ("queue: [round_robbin]", "did you mean \"round_robin\""),
+        ("queue: []", "at least one policy"),
+        ("balance: [random]", "set_balance under may"),
+        ("retry: [none]", "retry"),
+    ] {
+        let error = parse(&format!("policies: {{{policies}}}")).unwrap_err();
+        assert!(error.contains(reason), "{policies}: {error}");
+    }
+}
+
 /// A valid code, which takes a run to make.
 static PACKING_CODE: LazyLock<String> = LazyLock::new(|| {
     let (exercise, inputs) = exercise_and_solution("packing");
