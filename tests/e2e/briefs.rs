@@ -10,6 +10,7 @@ use switchyard_api::exercise::{self, BRIEFS};
 
 use crate::embed::{ThirdPartySite, figure_element_html, start_and_enter_figure};
 use crate::exercise_maker::{expect_valid_in_class_table, value};
+use crate::exercises::is_in_view;
 use crate::export::{RECORD_DOWNLOADS, download};
 use crate::harness::{Page, scratch_dir, with_page};
 use crate::resilience::expect_accessible;
@@ -157,6 +158,38 @@ async fn an_embedded_brief_gets_its_height_and_tells_its_host_the_code() -> Resu
         .await?;
         page.client.enter_parent_frame().await?;
         page.wait_for_js("the code", &format!("heard.solved?.[0].code === {}", json!(code))).await
+    })
+    .await
+}
+
+#[tokio::test]
+async fn a_brief_about_timeouts_shows_its_cluster_and_fits_a_phone() -> Result<()> {
+    const BRIEF: &str = "{task: Elect a new leader quickly.,
+        scenario: {version: 1, until: 5s, nodes: [{count: 2}], network: {latency: 10ms},
+            workload: [{arrivals: {poisson: {rate: 5}}, service: 100ms}], script: [{at: 3s, crash: leader}],
+            control: {raft: {nodes: 5, election_timeout_min: 1s, election_timeout_max: 1001ms}}},
+        changes: [{path: control.raft.election_timeout_min, range: 20ms..1s},
+            {path: control.raft.election_timeout_max, range: 20ms..2s}],
+        tests: [{metric: all.wait.max, max: 0.4}]}";
+
+    with_page("brief_timeouts", async |page| {
+        let brief = exercise::Assignment::parse(BRIEF).map_err(|it| anyhow::anyhow!("{it}"))?;
+        page.set_viewport(390, 600).await?;
+        page.load(&format!("embed/?exercise={}", brief.link())).await?;
+        page.wait_for_js("the cluster", "one('.brief [data-subject=cluster] [data-touch]')")
+            .await?;
+        page.wait_for_js("the goal in view", &is_in_view(".brief-goal")).await?;
+        let fields = page.expect_text("changes", &["from 20 ms to 1 s"]).await?;
+        ensure!(!fields.contains("Cores"), "{fields}");
+        page.click("check").await?;
+        page.expect_text("cause", &["at the end of its run"]).await?;
+        expect_accessible(page, "a brief about timeouts").await?;
+
+        submit_field(page, "control.raft.election_timeout_min", "100ms").await?;
+        submit_field(page, "control.raft.election_timeout_max", "200ms").await?;
+        page.click("check").await?;
+        brief.verify(&completion_code(page).await?)?;
+        page.wait_for_js("the code in view", &is_in_view("[data-testid=copy-code]")).await
     })
     .await
 }

@@ -182,6 +182,16 @@ pub async fn finish_exercise(page: &Page) -> Result<String> {
     wait_for_completion_code(page).await
 }
 
+/// Returns the script that tells whether the element `css` is in the window, with nothing over it.
+pub fn is_in_view(css: &str) -> String {
+    format!(
+        "[one('{css}')].every((part) => {{
+            const box = part?.getBoundingClientRect();
+            return box && part.contains(document.elementFromPoint(box.left + 30, box.bottom - 10));
+        }})"
+    )
+}
+
 async fn solve(
     page: &Page,
     page_kind: PageKind,
@@ -385,6 +395,35 @@ async fn completion_code_includes_the_student_id_and_is_hidden_from_other_studen
 
         open("s2").await?;
         ensure!(page.text("earlier-code").await?.is_none(), "another student sees the code");
+        Ok(())
+    })
+    .await
+}
+
+#[tokio::test]
+async fn a_phone_shows_the_goals_first_and_the_code_last_and_only_the_offered_policies()
+-> Result<()> {
+    const EXERCISE: &str = "{task: Find a quantum with a short response., may: [set_queue], inputs_max: 1,
+        scenario: {version: 1, until: 30s, nodes: [{name: cpu}], workload: [{tasks: [{work: 10s}, {work: 1s}]}]},
+        end: [all.response.mean < 3s], policies: {queue: [round_robin, lifo]}}";
+
+    with_page("exercises_phone", async |page| {
+        let assignment = exercise::Assignment::parse(EXERCISE).map_err(|it| anyhow::anyhow!("{it}"))?;
+        page.simulate_first_visit().await?;
+        page.set_viewport(390, 600).await?;
+        for folder in ["embed", "play"] {
+            page.client.goto(&format!("{}{folder}/?exercise={}", page.address, assignment.link())).await?;
+            page.wait_for_js("the goal", &is_in_view(".goals li")).await?;
+            let is_first = "one('.goals').getBoundingClientRect().bottom <= one('.stage').getBoundingClientRect().top + 1";
+            page.wait_for_js("the goal above the picture", is_first).await?;
+            let offered = "[...one('[data-testid=task-queue-policy]').options].map((it) => it.value).sort().join()";
+            page.wait_for_js("two policies", &format!("{offered} === 'lifo,round_robin'")).await?;
+
+            perform_steps_with_mouse(page, &["task-queue-policy-quantum=1s", "task-apply"]).await?;
+            assignment.verify(&finish_exercise(page).await?)?;
+            page.evaluate::<()>("scrollTo(0, 0); document.querySelector('.page').scrollTo(0, 0)", vec![]).await?;
+            page.wait_for_js("the button that copies the code", &is_in_view("[data-testid=copy-code]")).await?;
+        }
         Ok(())
     })
     .await

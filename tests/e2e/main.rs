@@ -52,6 +52,7 @@ mod embed;
 mod snippet;
 mod converters;
 mod exercises;
+mod splice; // Scores and states in an online textbook.
 mod exercise_maker;
 mod briefs;
 mod script;

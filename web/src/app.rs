@@ -74,6 +74,8 @@ pub struct App {
     fallback_focus: Option<&'static str>,
     /// The height last requested from the host page, in CSS pixels.
     figure_height: u32,
+    /// The height last requested by the SPLICE protocol, in CSS pixels.
+    splice_height: u32,
     _figure_watcher: Option<browser::ResizeWatcher>,
 }
 
@@ -127,6 +129,7 @@ impl Component for App {
             next_focus: None,
             fallback_focus: None,
             figure_height: 0,
+            splice_height: 0,
             _figure_watcher: None,
         };
         app.perform_all(cx, effects);

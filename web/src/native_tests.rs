@@ -32,3 +32,5 @@ mod jobs;
 mod own_raft;
 mod student_ids;
 mod game_codes;
+mod briefs;
+mod splice;

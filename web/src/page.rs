@@ -47,6 +47,7 @@ mod racing;
 mod recording;
 mod runs;
 mod scenario_text;
+mod splice;
 mod time_travel;
 mod tools;
 
@@ -60,6 +61,7 @@ pub use program::Program;
 pub use racing::RaceTool;
 pub use recording::RecorderTool;
 pub use runs::{NewRun, RunChange};
+pub use splice::SpliceEvent;
 pub use tool::Tool;
 
 use crate::address::Address;
@@ -72,6 +74,7 @@ use frame_loop::FrameClock;
 use hand_over::HandOver;
 use history::History;
 use mode_stack::ModeStack;
+use splice::Splice;
 use std::rc::Rc;
 use switchyard_api::scenario::Scenario;
 use switchyard_view::frame::Frame;
@@ -120,6 +123,10 @@ pub struct Common {
     history: History,
     autosave: Autosave,
     embedding: Embedding,
+    /// The exchange about the score and the state, if the page is an embedded exercise.
+    splice: Option<Splice>,
+    /// The number of messages that have been sent in such exchanges.
+    splice_message_count: u32,
     /// The name and content of the file being read. A run that is opened meanwhile supersedes it.
     loading_file: Option<(String, Rc<Vec<u8>>)>,
     /// The note that names the chosen sheet, if the last file was a workbook with several.

@@ -26,6 +26,7 @@ mod command;
 mod scene;
 pub mod action;
 pub mod share;
+pub mod splice;
 
 pub use command::Command;
 pub use direction::Direction;

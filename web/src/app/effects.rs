@@ -83,13 +83,26 @@ impl App {
                     fields.iter().map(|(name, value)| (*name, JsValue::from(value))).collect();
                 host_messages::post(&fields);
             }
-            Effect::PostHeight => self.post_height(),
+            Effect::Post(HostMessage::Splice(json)) => host_messages::post_splice(&json),
+            Effect::PostHeight => {
+                self.post_height();
+                self.post_frame_size();
+            }
             Effect::AskForPlayground => Self::ask_for_playground(),
             Effect::Job(job) => {
                 cx.props().frontend.perform(job, &mut self.jobs, &self.page, cx.link())
             }
         }
         false
+    }
+
+    /// Repeats a new height for a host that speaks the SPLICE protocol. Other hosts are not told,
+    /// because some would resize a frame whose height the teacher has chosen.
+    fn post_frame_size(&mut self) {
+        if self.page.common().has_splice_host() && self.splice_height != self.figure_height {
+            self.splice_height = self.figure_height;
+            host_messages::post_frame_size(self.figure_height);
+        }
     }
 
     fn start_timer(&mut self, cx: &Context<Self>, timer: Timer, delay_ms: u32) {

@@ -1,6 +1,7 @@
 //! The browser's part of an embedded figure: its height, its heading and its footer.
 
 use super::{App, Msg};
+use crate::overlays::exercise;
 use crate::page::Event as PageEvent;
 use crate::shell::topbar::title;
 use crate::shell::{headline, host_messages};
@@ -37,7 +38,7 @@ impl App {
         } else if common.ui.mode.edited_role.is_some() {
             editor_height(width)
         } else {
-            options.height(width, browser::height_of(".task"), Some(common.frame.picture_kind))
+            options.height(width, exercise::phone_height(), Some(common.frame.picture_kind))
         };
 
         if height != self.figure_height {

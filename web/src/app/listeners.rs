@@ -52,6 +52,11 @@ pub(super) fn listeners(cx: &Context<App>, address: &Address) -> Vec<EventListen
         listeners.push(listen(&window, "message", |event| {
             Some(Msg::Event(Event::FromHost(host_messages::read_request(event.dyn_ref()?)?)))
         }));
+        listeners.push(listen(&window, "message", |event| {
+            Some(Msg::Event(Event::StateFromHost(host_messages::read_state_reply(
+                event.dyn_ref()?,
+            )?)))
+        }));
         listeners.extend(figure::playground_link_listeners(cx, &document));
         if address.parameter("slide").is_some() {
             listeners.push(keyboard::forward_slide_keys(&document));

@@ -10,6 +10,7 @@ use crate::widgets::script::editor_button;
 use std::str::FromStr;
 use switchyard_api::balance::Balance;
 use switchyard_api::clock::Duration;
+use switchyard_api::exercise::AllowedPolicies;
 use switchyard_api::order::Sort as _;
 use switchyard_api::place::Place;
 use switchyard_api::policy::{Family, Param, ParamKind, Policy, Value};
@@ -134,6 +135,9 @@ pub struct Props {
     /// Keys of further parameters that stay visible when `uses_pickers` is set.
     #[prop_or_default]
     pub pinned: Vec<&'static str>,
+    /// The policies that the selector lists.
+    #[prop_or_default]
+    pub allowed: AllowedPolicies,
     /// Callback that receives the input for each choice.
     pub emit: Callback<Input>,
 }
@@ -144,9 +148,10 @@ const VISIBLE_PARAMS: usize = 2;
 /// Renders a selector for a policy family, and controls for the chosen policy's parameters.
 #[component]
 pub fn PolicyChooser(props: &Props) -> Html {
-    let Props { family, policy, lang, prefix, uses_pickers, pinned, emit } = props;
+    let Props { family, policy, lang, prefix, uses_pickers, pinned, allowed, emit } = props;
     let Some(options) = FamilyOptions::new(*family, *lang, policy.key) else { return html! {} };
-    let FamilyOptions { label, id, table, choose, adjust } = options;
+    let FamilyOptions { label, id, mut table, choose, adjust } = options;
+    table.choices.retain(|(key, _)| allowed.allows(*family, key));
     let id = format!("{}{id}", prefix.as_deref().unwrap_or_default());
     let onchange =
         filter_callback(emit, move |event: Event| choose(&browser::selected_value(&event)?));
@@ -194,6 +199,11 @@ pub fn PolicyChooser(props: &Props) -> Html {
             }
         </div>
     }
+}
+
+/// Returns the input that activates the policy `key` of `family`, with its default parameters.
+pub fn policy_input(family: PolicyFamily, key: &str) -> Option<Input> {
+    (FamilyOptions::new(family, Lang::En, key)?.choose)(key)
 }
 
 /// Returns a view of the policy that `input` activates, if it sets a queue, balance, placement or

@@ -139,6 +139,17 @@ impl Mode for BeatState {
         common.player.set_playing(false);
     }
 
+    fn work(&self, _: &Common) -> Option<String> {
+        Some(self.play.text())
+    }
+
+    fn restore_work(&mut self, work: &str, _: &mut Common) -> Response {
+        if let Ok(play) = Play::from_text(self.play.level(), work) {
+            self.play = play;
+        }
+        Response::Done
+    }
+
     fn suspends_others(&self) -> bool {
         true
     }
@@ -190,7 +201,7 @@ impl BeatState {
             && common.ui.embed.is_some()
             && !common.ui.lacks_student_id()
         {
-            common.post_event(vec![("event", "solved".into()), ("code", code)]);
+            common.post_solved_code(&code);
         }
     }
 }

@@ -13,11 +13,12 @@ use crate::widgets::fault_bars::fault_bars;
 use serde_json::Value;
 use state::{BriefState, CheckReport, ShownFailure};
 use std::rc::Rc;
+use switchyard_api::clock::Time;
 use switchyard_api::diagnosis::Diagnosis;
 use switchyard_api::exercise::Design;
 use switchyard_api::scenario::from_text;
 use switchyard_navigation::Place;
-use switchyard_view::builder::brief::{diagnosed_goal, range_ends};
+use switchyard_view::builder::brief::{allowed_setting, diagnosed_goal, range_ends};
 use switchyard_view::builder::{Change, Refusal};
 use switchyard_view::frame::Frame;
 use switchyard_view::text::{Lang, Text};
@@ -57,7 +58,7 @@ impl Mode for Brief {
         // The design stays in the browser, so a link to a brief does not give it away.
         facts.fragment = Some(common.address.exercise_fragment(&self.link));
         facts.content_id = Some("brief");
-        facts.is_designing = true;
+        facts.is_designing = self.state.has_tiers;
     }
 
     fn view(&self, scene: &Scene) -> Html {
@@ -143,6 +144,24 @@ impl Mode for Brief {
             common.frame = common.player.frame();
             self.state.failure = Some(ShownFailure { goal, diagnosis: Some(Rc::new(diagnosis)) });
         }
+    }
+
+    fn work(&self, _: &Common) -> Option<String> {
+        let design = self.state.design.clone();
+        Some(if design == Design::default() {
+            String::new()
+        } else {
+            Value::from(design).to_string()
+        })
+    }
+
+    fn restore_work(&mut self, work: &str, common: &mut Common) -> Response {
+        let design = from_text::<Value>(work).ok().and_then(|value| Design::try_from(value).ok());
+        if let Some(design) = design {
+            // A design that the brief does not allow changes nothing, which the page reports.
+            let _ = self.show_design(design, common);
+        }
+        Response::Done
     }
 
     fn is_closable(&self, _: &Common) -> bool {
@@ -236,6 +255,11 @@ impl Brief {
             common.player.set_playing(false);
             self.follow_run(common);
         }
+        // Only a system of tiers has a diagnosis. Other goals are seen where they are measured.
+        if missed_goal.is_some() && !self.state.has_tiers {
+            common.player.seek_gradually(Time::NEVER);
+            common.player.set_playing(false);
+        }
         self.state.failure = missed_goal.map(|goal| ShownFailure { goal, diagnosis: None });
     }
 
@@ -296,7 +320,7 @@ fn range_message(state: &BriefState, path: &str, value: &Value, lang: Lang) -> O
         .changes()
         .iter()
         .find(|change| change.path == path && !change.allows(value))?;
-    let [min, max] = range_ends(&state.system.setting(path, lang)?, change)?;
+    let [min, max] = range_ends(&allowed_setting(&state.system, change, lang), change)?;
     let text = if change.whole { Text::BriefWholeRange } else { Text::BriefRange };
     Some(lang.translate_with(text, &[&min.value, &max.value]))
 }

@@ -206,6 +206,24 @@ impl Mode for GameState {
         }
     }
 
+    fn work(&self, _: &Common) -> Option<String> {
+        Some(if self.game.has_begun() { self.turns.clone() } else { String::new() })
+    }
+
+    fn restore_work(&mut self, work: &str, common: &mut Common) -> Response {
+        let exercise = common.ui.exercise.as_ref();
+        if let Some(mut state) = exercise.and_then(|it| Self::new(&it.assignment, &common.address))
+        {
+            state.retake_turns(work, &common.device.deadline(RETAKING_LIMIT_MS));
+            if state.game.has_begun() {
+                *self = Self { hint_count: self.hint_count, ..state };
+                self.store_turns(common);
+                self.restore_player(common);
+            }
+        }
+        Response::Done
+    }
+
     fn hand_over(&self) -> String {
         let state = HandedOver {
             key: self.game.assignment().exercise().key.to_owned(),

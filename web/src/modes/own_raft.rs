@@ -25,11 +25,12 @@ pub use draft::own_draft_id;
 use crate::page::{Answer, Common, Device, Effect, Mode, Opened, Opening, Response, Timer};
 use crate::state::mode::{ModeFacts, ModeRequest};
 use crate::state::{Command, Dialog, Scene, Ui};
-use draft::Code;
+use draft::{Code, draft_id};
 use playback::Playback;
 use searches::{LateDefeat, Search};
 use serde::Deserialize;
 use std::rc::Rc;
+use switchyard_drafts::draft::DraftEdit;
 use switchyard_own_raft::{FreeAction, Remark, Schedule, Stage};
 use switchyard_text::Text as Bilingual;
 use switchyard_view::actions::Verb;
@@ -276,6 +277,20 @@ impl Mode for OwnRaft {
 
         self.continue_playback(common);
         self.hand_out_batches(common);
+    }
+
+    fn work(&self, common: &Common) -> Option<String> {
+        let draft = common.draft(draft_id(&self.address, &self.student));
+        Some(draft.text().map_or("", |text| text).to_owned())
+    }
+
+    fn restore_work(&mut self, work: &str, common: &mut Common) -> Response {
+        // The draft does not wait for an exercise's own code, which may still be loading.
+        if !work.contains('\0') {
+            let id = draft_id(&self.address, &self.student);
+            common.edit_draft(id, DraftEdit::Replace(work.into()));
+        }
+        Response::Done
     }
 
     fn suspends_others(&self) -> bool {

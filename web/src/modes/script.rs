@@ -226,6 +226,16 @@ impl Mode for EditorState {
         }
     }
 
+    fn work(&self, common: &Common) -> Option<String> {
+        Some(if self.is_given(&self.source, common) { "" } else { &self.source }.to_owned())
+    }
+
+    fn restore_work(&mut self, work: &str, common: &mut Common) -> Response {
+        *self = Self::untried(self.role, work);
+        self.store(DraftEdit::Replace(Rc::clone(&self.source)), common);
+        Response::Done
+    }
+
     fn on_return(&mut self, common: &mut Common) {
         *self = self.clone().with_last_keys(common);
     }
@@ -352,11 +362,7 @@ impl EditorState {
         };
         if common.ui.embed.is_some() {
             exercise.remember_solution(script.source(), common.storage_mut());
-            common.post_event(vec![
-                ("event", "solved".into()),
-                ("code", String::new()),
-                ("script", script.source().into()),
-            ]);
+            common.post_solved_script(script.source(), None);
         } else {
             exercise.store_for_lessons("", common.storage_mut());
         }

@@ -208,6 +208,8 @@ fn opening_commands(rng: &mut Rng, browser: &Browser) -> Vec<Command> {
         Command::OpenFile(file_name.to_owned(), file_text.into()),
         Command::OpenSheet("book.xlsx".to_owned(), sheet),
         Command::Reset,
+        Command::Guess(0),
+        Command::OtherWork(true),
         Command::SetStudent(browser.ui().student.clone()),
         Command::OpenStory(pick(rng, &["raft", "convoy-fcfs"])),
         Command::OpenJobs,

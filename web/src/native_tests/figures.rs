@@ -24,7 +24,7 @@ fn command(browser: &mut Browser, verb: &str, argument: &str) -> Value {
     browser.send_from_host(verb, argument);
     let reply = browser.tab().posts.iter().find_map(|message| match message {
         HostMessage::Result(_, state) => Some(state.clone()),
-        HostMessage::Event(_) => None,
+        _ => None,
     });
     serde_json::from_str(&reply.expect("the figure replies").unwrap()).unwrap()
 }
@@ -59,7 +59,7 @@ fn a_figure_is_ready_and_replies_only_when_a_long_seek_has_arrived() {
     let reply = |browser: &Browser| {
         browser.tab().posts.iter().find_map(|message| match message {
             HostMessage::Result(_, state) => Some(state.clone().unwrap()),
-            HostMessage::Event(_) => None,
+            _ => None,
         })
     };
     assert_eq!(reply(&browser), None);

@@ -1,6 +1,6 @@
 //! "Write your own Raft": its verdicts, its workers, its code and its links.
 
-mod engine;
+pub mod engine;
 pub mod screen;
 
 use super::browser::Browser;

@@ -88,6 +88,15 @@ pub fn sidebar(scene: &Scene, active: &ActiveExercise) -> Html {
     }
 }
 
+/// Returns the height of the sidebar's parts on a phone, where the picture stands between them, in
+/// CSS pixels. Returns `None` before they have been rendered.
+pub fn phone_height() -> Option<u32> {
+    let other_parts =
+        [".task > .say", ".task > p", ".task > .goals", ".task > .deeds", ".task > .solved"];
+    let other_height: u32 = other_parts.into_iter().filter_map(browser::height_of).sum();
+    Some(browser::height_of(".task > header")? + other_height)
+}
+
 /// Renders `hints` as nested collapsed sections, so that each hint reveals the next.
 pub fn nested_hints(scene: &Scene, hints: &[LocalisedText]) -> Html {
     hints.iter().enumerate().rev().fold(html! {}, |next, (index, hint)| {

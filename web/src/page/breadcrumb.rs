@@ -83,6 +83,8 @@ pub fn describe_command(command: &Command) -> String {
         | Command::ReadFailed(..)
         | Command::Reset
         | Command::SetStudent(_)
+        | Command::Guess(_)
+        | Command::OtherWork(_)
         | Command::SwitchLanguage
         | Command::SetTheme(_)
         | Command::BrowseFiles

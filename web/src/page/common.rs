@@ -49,6 +49,8 @@ impl Common {
             history: History::default(),
             autosave: Autosave::default(),
             embedding: Embedding::default(),
+            splice: None,
+            splice_message_count: 0,
             loading_file: None,
             sheet_note: None,
             experiments: None,

@@ -131,6 +131,8 @@ pub enum Timer {
     Toast,
     /// The pause between two slices of a mode's long computation.
     Slice,
+    /// The delay before an embedded exercise reports to its host.
+    Report,
     /// The time within which this worker must report progress.
     Watchdog(WorkerId),
 }
@@ -146,4 +148,6 @@ pub enum HostMessage {
     Event(Vec<(&'static str, String)>),
     /// The figure's state or an error, in reply to the request with this ID.
     Result(f64, Result<String, String>),
+    /// A message of the SPLICE protocol, as JSON.
+    Splice(String),
 }

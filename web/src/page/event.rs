@@ -7,6 +7,7 @@ use crate::shell::host_messages::HostRequest;
 use crate::state::Command;
 use crate::state::column_mapping::ColumnDialog;
 use crate::state::saved::SavedRun;
+use crate::state::splice::StateReply;
 use std::collections::BTreeSet;
 use std::rc::Rc;
 use switchyard_drafts::storage::Write;
@@ -44,6 +45,8 @@ pub enum Event {
     NotStored(Write),
     /// The page that embeds this one has sent a request.
     FromHost(HostRequest),
+    /// The page that embeds this one has answered a request for an exercise's state.
+    StateFromHost(StateReply),
     /// An effect has a result.
     Answer(Answer),
 }

@@ -1,4 +1,4 @@
-//! The exercise that a run is for: finding it, restarting it, and grading the user's inputs.
+//! The exercise that a run is for: finding it, restarting and restoring it, and grading the inputs.
 
 use super::Common;
 use crate::state::exercise::ActiveExercise;
@@ -6,7 +6,7 @@ use std::mem::discriminant;
 use std::rc::Rc;
 use switchyard_api::clock::Time;
 use switchyard_api::exercise::Assignment;
-use switchyard_api::scenario::{Input, Step};
+use switchyard_api::scenario::{Input, Step, from_text};
 use switchyard_drafts::student::STUDENT_ID_KEY;
 use switchyard_view::text::Text;
 
@@ -45,9 +45,85 @@ impl Common {
         let Some(exercise) = self.ui.exercise.clone() else { return };
         exercise.store_code(code, self.storage_mut());
         if self.ui.embed.is_some() {
-            self.post_event(vec![("event", "solved".into()), ("code", code.into())]);
+            self.post_solved_code(code);
         } else {
             exercise.store_for_lessons(code, self.storage_mut());
+        }
+    }
+
+    /// Tells the host page that the exercise is solved, with this completion code.
+    pub fn post_solved_code(&mut self, code: &str) {
+        self.post_event(vec![("event", "solved".into()), ("code", code.into())]);
+        self.score_solution(code, None);
+    }
+
+    /// Tells the host page that `source` has passed the tests of the exercise, or of its `stage`.
+    pub fn post_solved_script(&mut self, source: &str, stage: Option<&str>) {
+        let mut fields =
+            vec![("event", "solved".into()), ("code", String::new()), ("script", source.into())];
+        fields.extend(stage.map(|stage| ("stage", stage.into())));
+        self.post_event(fields);
+        self.score_solution(source, stage);
+    }
+
+    /// Answers the open prediction with the choice at `index`, unless it has an answer.
+    pub(super) fn guess(&mut self, index: usize) {
+        let Some(exercise) = self.ui.exercise.clone().filter(|it| it.guess.is_none()) else {
+            return;
+        };
+        if index < exercise.assignment.file().choices.len() {
+            let correct = || exercise.assignment.correct_choice().map(|(correct, _)| correct);
+            self.score_guess(|| correct() == Some(index));
+            self.set_guess(Some(index));
+            self.player.set_playing(true);
+        }
+    }
+
+    /// Returns the work on an exercise that has no mode: the answer to a prediction, or the inputs.
+    pub(super) fn run_work(&self) -> String {
+        let Some(exercise) = &self.ui.exercise else { return String::new() };
+        if !exercise.assignment.file().choices.is_empty() {
+            return exercise.guess.map(|index| index.to_string()).unwrap_or_default();
+        }
+        match self.player.session().borrow().inputs() {
+            [] => String::new(),
+            inputs => serde_json::to_string(inputs).unwrap_or_default(),
+        }
+    }
+
+    /// Continues from an earlier result of [`Self::run_work`], if the exercise allows it.
+    pub(super) fn restore_run_work(&mut self, work: &str) {
+        let Some(exercise) = self.ui.exercise.clone() else { return };
+        let assignment = &exercise.assignment;
+        if let Some((_, answer_time)) = assignment.correct_choice() {
+            if let Some(index) =
+                work.parse().ok().filter(|it| *it < assignment.file().choices.len())
+            {
+                self.set_guess(Some(index));
+                self.player.seek_gradually(answer_time);
+                self.player.set_playing(false);
+            }
+            return;
+        }
+
+        let mut inputs: Vec<Step> = from_text(work).unwrap_or_default();
+        assignment.scenario().resolve_all(&mut inputs);
+        // No input of a student comes at the very start, or before an earlier one.
+        let has_times = inputs.first().is_some_and(|step| step.at > Time::ZERO)
+            && inputs.is_sorted_by_key(|step| step.at);
+        let (true, Ok(grade)) = (has_times, assignment.grade(&inputs)) else { return };
+
+        self.restart_exercise();
+        self.player.repeat_inputs(&inputs);
+        let last_time = self.player.session().borrow().now();
+        let is_solved = grade.is_solved(assignment.exercise());
+        self.player.seek_gradually(if is_solved { Time::NEVER } else { last_time });
+        self.player.set_playing(false);
+    }
+
+    fn set_guess(&mut self, guess: Option<usize>) {
+        if let Some(exercise) = &mut self.ui_mut().exercise {
+            Rc::make_mut(exercise).guess = guess;
         }
     }
 
@@ -58,6 +134,7 @@ impl Common {
         } else if let Some(exercise) = self.ui.exercise.as_deref().cloned() {
             // The same scenario has run before.
             let _ = self.reload_run(exercise.into());
+            self.set_guess(None);
         }
     }
 

@@ -9,6 +9,7 @@ use super::mode::{Mode, Opening, Response};
 use super::mode_stack::ModeStack;
 use super::opening::opening_player;
 use super::program::Program;
+use super::splice::SpliceEvent;
 use super::{Common, Page};
 use crate::address::Address;
 use crate::panic_report;
@@ -89,14 +90,24 @@ impl Page {
 
     /// Handles `event`, which has happened on `device`, and returns what the browser must do.
     pub fn handle(&mut self, event: Event, device: Device) -> Vec<Effect> {
-        let common = &mut self.common;
-        common.device = device;
+        self.common.device = device;
+        match event {
+            Event::Command(_) | Event::Shortcut(_) | Event::FromHost(_) => {
+                self.common.schedule_report();
+            }
+            Event::Leaving | Event::TabHidden(true) | Event::StorageRead(_) => {
+                self.tell_splice(SpliceEvent::ReportDue);
+            }
+            _ => {}
+        }
 
+        let common = &mut self.common;
         let has_changed = match event {
             Event::Shown => {
                 common.is_shown = true;
                 common.program.on_shown(common);
                 common.post_events_to_host();
+                self.tell_splice(SpliceEvent::Opened);
                 false
             }
             Event::Command(command) => self.execute(*command),
@@ -131,6 +142,7 @@ impl Page {
             Event::StorageRead(values) => {
                 common.storage_mut().read(values);
                 self.modes.follow_storage(common);
+                self.tell_splice(SpliceEvent::StorageRead);
                 true
             }
             Event::NotStored(write) => {
@@ -143,9 +155,22 @@ impl Page {
                 with_language(Lang::En, || self.on_host_request(&request));
                 true
             }
+            Event::StateFromHost(reply) => {
+                self.tell_splice(SpliceEvent::Reply(reply));
+                true
+            }
+            Event::Answer(Answer::Timer(Timer::Report)) => {
+                self.tell_splice(SpliceEvent::ReportDue);
+                false
+            }
             Event::Answer(answer) => self.on_answer(answer),
         };
         self.finish(has_changed)
+    }
+
+    /// Passes `event` to the exchange with an exercise's host, if the program has one.
+    fn tell_splice(&mut self, event: SpliceEvent) {
+        self.common.program.on_splice(event, self);
     }
 
     /// Executes `command`, and returns whether a new frame is needed.
@@ -159,6 +184,10 @@ impl Page {
         }
 
         panic_report::record_action(describe_command(&command));
+        if let Command::OtherWork(is_taken) = command {
+            self.tell_splice(SpliceEvent::OtherWork(is_taken));
+            return true;
+        }
         if common.program.takes_command(&command, common) {
             common.program.execute(command, common);
             return true;

@@ -80,6 +80,17 @@ pub trait Mode {
     /// Ends what the mode has started, such as workers, because it is being left.
     fn leave(&mut self, _: &mut Common) {}
 
+    /// Returns the student's work on the mode's exercise, which is empty before the first step.
+    fn work(&self, _: &Common) -> Option<String> {
+        None
+    }
+
+    /// Continues from an earlier result of [`Self::work`]. The text is untrusted, and one that does
+    /// not fit the exercise changes nothing.
+    fn restore_work(&mut self, _work: &str, _: &mut Common) -> Response {
+        Response::Pass
+    }
+
     /// Returns the state from which [`Opening::HandOver`] continues in another program.
     fn hand_over(&self) -> String {
         String::new()

@@ -4,6 +4,7 @@
 use super::effect::Effect;
 use super::mode::Opening;
 use super::runs::RunChange;
+use super::splice::SpliceEvent;
 use super::{Common, Page};
 use crate::address::Address;
 use crate::state::cluster::ClusterDump;
@@ -40,6 +41,7 @@ impl Page {
             let is_other_student = common.ui.student != previous_student;
             if is_other_student && common.embedding.shows_work() {
                 self.open_address();
+                self.common.program.on_splice(SpliceEvent::Opened, self);
             }
             return is_other_student;
         }

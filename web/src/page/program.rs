@@ -1,9 +1,10 @@
 //! The interface of a program. The programs themselves are in [`crate::programs`].
 
-use super::Common;
 use super::event::Answer;
 use super::mode::Opener;
+use super::splice::SpliceEvent;
 use super::tool::Tool;
+use super::{Common, Page};
 use crate::shell::host_messages::HostRequest;
 use crate::state::exercise::ActiveExercise;
 use crate::state::{Command, Extras, Ui, share};
@@ -38,6 +39,9 @@ pub trait Program: Extras {
     fn takes_request(&self, _: &HostRequest, _: &mut Common) -> bool {
         false
     }
+
+    /// Carries on an embedded exercise's exchange with its host.
+    fn on_splice(&self, _: SpliceEvent, _: &mut Page) {}
 
     /// Keeps the page's new address for later, and returns whether it has done so.
     fn takes_address(&self, _: &mut Common) -> bool {

@@ -46,6 +46,7 @@ impl Common {
             Command::Reset => self.restart_exercise(),
             Command::TryPolicy(input) => self.try_policy(input),
             Command::SetStudent(id) => self.set_student(&id),
+            Command::Guess(index) => self.guess(index),
             Command::Saved(request) => self.on_save_command(request),
             Command::Database(request) => self.on_database_request(request),
 
@@ -78,6 +79,7 @@ impl Common {
             | Command::Record(_)
             // Every program executes these; see `commands.rs`.
             | Command::Draft(..)
+            | Command::OtherWork(_)
             | Command::Play(_)
             | Command::Step
             | Command::StepBack

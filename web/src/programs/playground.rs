@@ -10,7 +10,7 @@ use crate::modes::{beat, brief, builder, cluster, game, jobs, own_raft, script, 
 use crate::page::hand_over::State;
 use crate::page::{
     Answer, Common, Effect, Job, Opener, Page, PresentationTool, Program, RaceTool, RecorderTool,
-    Tool,
+    SpliceEvent, Tool,
 };
 use crate::state::exercise::ActiveExercise;
 use crate::state::{Command, Scene, Ui, share};
@@ -88,6 +88,10 @@ impl Program for Playground {
 
     fn on_answer(&self, answer: Answer, common: &mut Common) -> bool {
         common.on_tool_answer(answer)
+    }
+
+    fn on_splice(&self, event: SpliceEvent, page: &mut Page) {
+        page.on_splice(event);
     }
 
     fn open_run_at_address(&self, common: &mut Common) {

@@ -12,7 +12,7 @@ use yew::{Html, html};
 /// offer.
 pub fn offer_bar(scene: &Scene) -> Html {
     match &scene.ui.offer {
-        Some(offer) => save_offer(scene, offer),
+        Some(offer) => stored_offer(scene, offer),
         None => takeover_offer(scene).unwrap_or_default(),
     }
 }
@@ -24,19 +24,18 @@ struct Answer {
     command: Command,
 }
 
-/// Offers to restore the autosaved run of a closed tab, or to save the current run as a file.
-fn save_offer(scene: &Scene, offer: &Offer) -> Html {
-    let (request, label) = match offer {
-        Offer::Continue(saved_run) => (SaveCommand::Fetch(saved_run.clone()), Text::Continue),
-        Offer::File(_) => (SaveCommand::SaveAsFile, Text::SaveFile),
+/// Offers to restore the autosaved run of a closed tab, to save the current run as a file, or to
+/// switch to another version of a student's work.
+fn stored_offer(scene: &Scene, offer: &Offer) -> Html {
+    let saving = |request| [request, SaveCommand::Decline].map(Command::Saved);
+    let (label, [accept, decline]) = match offer {
+        Offer::Continue(run) => (Text::Continue, saving(SaveCommand::Fetch(run.clone()))),
+        Offer::File(_) => (Text::SaveFile, saving(SaveCommand::SaveAsFile)),
+        Offer::Work(_) => (Text::OtherWorkTake, [true, false].map(Command::OtherWork)),
     };
     let answers = [
-        Answer { label, test_id: "take-offer", command: Command::Saved(request) },
-        Answer {
-            label: Text::Decline,
-            test_id: "decline-offer",
-            command: Command::Saved(SaveCommand::Decline),
-        },
+        Answer { label, test_id: "take-offer", command: accept },
+        Answer { label: Text::Decline, test_id: "decline-offer", command: decline },
     ];
     bar(scene, "offer", offer.sentence(scene.ui.lang), answers)
 }

@@ -81,6 +81,12 @@ fn selector(scene: &Scene, family: PolicyFamily) -> Option<Html> {
 
     let chosen = uncommitted_choice(&scene.frame, family).unwrap_or(running);
     let (_, running_name) = *table.choices.iter().find(|(key, _)| *key == running)?;
+    let is_allowed = |key: &str| {
+        let exercise = scene.ui.exercise.as_ref();
+        exercise.is_none_or(|it| it.assignment.exercise().policies.allows(family, key))
+    };
+    // The list shows the scenario's own policy, even if an exercise does not let anyone return to it.
+    let listed = table.choices.iter().filter(|(key, _)| *key == chosen || is_allowed(key));
     let onchange = filter_callback(&scene.emit, move |event: Event| {
         let key = browser::selected_value(&event)?;
         Some(Command::ApplyInput(match family {
@@ -93,8 +99,8 @@ fn selector(scene: &Scene, family: PolicyFamily) -> Option<Html> {
         <label class="field">
             <span>{ scene.translate(label) }</span>
             <select data-testid={format!("card-{}", input_kind(family))} {onchange}>
-                { for table.choices.iter().map(|(key, name)| html! {
-                    <option key={*key} value={*key} selected={*key == chosen}>{ *name }</option>
+                { for listed.map(|(key, name)| html! {
+                    <option key={*key} value={*key} selected={*key == chosen} disabled={!is_allowed(key)}>{ *name }</option>
                 }) }
             </select>
             if chosen != running {

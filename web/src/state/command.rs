@@ -135,6 +135,10 @@ pub enum Command {
     Reset,
     /// Gives the exercise to the student with the given ID.
     SetStudent(String),
+    /// Answers a prediction with the choice at the given index, and plays to the answer.
+    Guess(usize),
+    /// Takes (`true`) or declines the other version of the work on an embedded exercise.
+    OtherWork(bool),
     /// Switches to the next language.
     SwitchLanguage,
     /// Changes the colour theme.

@@ -31,6 +31,8 @@ pub struct ActiveExercise {
     pub(crate) inputs: Vec<Step>,
     /// The result of grading, or `None` while there are no inputs.
     pub(crate) outcome: Option<Result<Grade, RuleViolation>>,
+    /// The index of the student's answer, if the exercise is a prediction.
+    pub(crate) guess: Option<usize>,
     /// The completion code, if the inputs solve the exercise. Playback may not have revealed that
     /// yet.
     code: Option<String>,
@@ -47,6 +49,7 @@ impl PartialEq for ActiveExercise {
         // The other fields are derived from these.
         Rc::ptr_eq(&self.assignment, &other.assignment)
             && self.inputs == other.inputs
+            && self.guess == other.guess
             && self.is_revealed == other.is_revealed
             && self.design == other.design
     }
@@ -70,6 +73,7 @@ impl ActiveExercise {
             assignment: Rc::new(assignment),
             inputs: Vec::new(),
             outcome: None,
+            guess: None,
             code: None,
             is_revealed: false,
             design: None,
@@ -274,6 +278,7 @@ impl ActiveExercise {
             assignment: Rc::clone(&self.assignment),
             inputs: inputs.to_vec(),
             outcome,
+            guess: self.guess,
             code,
             is_revealed: false,
             design: None,

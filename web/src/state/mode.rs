@@ -36,7 +36,7 @@ pub struct ModeFacts {
     /// The parts that the picture leaves out.
     pub hidden_parts: Option<Parts>,
 
-    /// Whether the user is designing a system, in the builder or for a brief.
+    /// Whether the user is designing a system of tiers, in the builder or for a brief.
     pub is_designing: bool,
     /// The kind of policy whose script is being edited.
     pub edited_role: Option<Role>,

@@ -3,6 +3,7 @@
 
 use super::saved::{SavedRun, store};
 use serde::{Deserialize, Serialize};
+use std::rc::Rc;
 use switchyard_view::numbers::format_time;
 use switchyard_view::text::{Lang, Text};
 
@@ -36,6 +37,8 @@ pub enum Offer {
     Continue(Box<SavedRun>),
     /// An offer to save the run as a file, with the reason for doing so.
     File(String),
+    /// An offer to go on with another version of the work on an embedded exercise.
+    Work(Rc<str>),
 }
 
 /// The state of the offer to cancel a script's faults, which follows the user's first action.
@@ -59,6 +62,7 @@ impl Offer {
                 &[&entry.localised_title(lang), &format_time(entry.at)],
             ),
             Self::File(reason) => reason.clone(),
+            Self::Work(_) => lang.translate(Text::OtherWorkOffer).to_owned(),
         }
     }
 }

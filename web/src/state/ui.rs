@@ -261,7 +261,10 @@ impl Ui {
     pub fn shows_details(&self) -> bool {
         let is_requested =
             self.layout.shows_details || self.selected_event.is_some() || self.pane == Pane::Panel;
-        is_requested && self.mode.edited_role.is_none() && !self.mode.is_designing
+        is_requested
+            && self.mode.edited_role.is_none()
+            && !self.mode.is_designing
+            && !self.has_brief()
     }
 
     /// Returns whether the timeline grows with the run. That suits the introductory scenario, which
@@ -295,9 +298,9 @@ impl Ui {
             && !self.mode.is_designing
     }
 
-    /// Returns whether the user is designing a system for a brief.
+    /// Returns whether the user is working on a brief.
     pub fn has_brief(&self) -> bool {
-        self.mode.is_designing && self.exercise.is_some()
+        self.exercise.as_ref().is_some_and(|exercise| exercise.design().is_some())
     }
 
     /// Returns whether the page says that the browser does not save the user's work.
@@ -343,6 +346,7 @@ impl Ui {
         frame.picture_kind != PictureKind::Cluster
             && Program::current().has_picture(frame.picture_kind)
             && (self.mode.edited_role.is_some()
+                || self.has_brief() && !self.mode.is_designing
                 || self.embed.is_none_or(|embed| embed.starts_with_picture))
     }
 
@@ -350,7 +354,10 @@ impl Ui {
     pub fn shows_picture(&self, frame: &Frame) -> bool {
         self.has_picture(frame)
             && self.prefers_picture.unwrap_or(
-                self.embed.is_some() || self.mode.is_designing || !self.layout.prefers_cluster_view,
+                self.embed.is_some()
+                    || self.mode.is_designing
+                    || self.has_brief()
+                    || !self.layout.prefers_cluster_view,
             )
     }
 

@@ -13,6 +13,8 @@ texts! {
     BriefFindingCause: "Looking for the cause…", "正在查找原因……";
     BriefSeedShown: "Seed {0} is shown at {1}.", "显示种子 {0} 在 {1} 的情形。";
     BriefWorstSeedShown: "Seed {0}, the worst, is shown at {1}.", "显示最差的种子 {0} 在 {1} 的情形。";
+    BriefEndShown: "Seed {0} is shown at the end of its run.", "显示种子 {0} 运行结束时的情形。";
+    BriefRangeHint: "from {0} to {1}", "{0} 至 {1}";
     BriefHint: "Hint {0} of {1}", "提示 {0} / {1}";
     BriefShowHint: "Show a hint", "查看提示";
     BriefNextHint: "Next hint", "下一条提示";

@@ -32,6 +32,9 @@ texts! {
     ExerciseWorkLeft: "The unfinished work stays with the id {0}. Enter that id to return to it.", "未完成的内容仍保存在学号 {0} 下，重新填写该学号即可继续。";
     ExerciseWorkResumed: "This is the earlier work of this id. Clear the id to return to the other.", "已恢复这个学号之前的内容。清空学号即可回到刚才的内容。";
     ExerciseNotCopied: "The browser did not let the page copy. The code is selected: copy it yourself.", "浏览器不允许复制。完成码已选中，请自行复制。";
+    SavedWorkUnreadable: "The work that the course page has saved could not be restored", "无法恢复课程页面保存的作答";
+    OtherWorkOffer: "There is another version of your work.", "你的作答还有另一个版本。";
+    OtherWorkTake: "Switch to it", "切换过去";
     ExerciseCopy: "Copy the code", "复制完成码";
     GoalPending: "not reached yet", "尚未达到";
     GoalReached: "reached", "已达到";

@@ -4,6 +4,7 @@ use std::rc::Rc;
 use switchyard_api::diagnosis::Diagnosis;
 use switchyard_api::exercise::{Assignment, Design, DesignBrief, SeedResult};
 use switchyard_api::scenario::Scenario;
+use switchyard_view::builder::brief::is_about_tiers;
 use switchyard_view::builder::{Change, Refusal, TieredSystem};
 use switchyard_view::pictures::ClickAction;
 
@@ -58,6 +59,8 @@ pub struct ShownFailure {
 pub struct BriefState {
     /// Invariant: the assignment is a design brief.
     pub assignment: Rc<Assignment>,
+    /// Whether the brief is about a system of tiers. Otherwise it shows its scenario's own picture.
+    pub has_tiers: bool,
     /// The design on show.
     pub design: Design,
     /// The system that `design` gives, with the seed on show.
@@ -89,7 +92,8 @@ impl BriefState {
         let report = old.and_then(|old| old.report.clone());
         Self {
             assignment: Rc::clone(assignment),
-            system: Rc::new(TieredSystem::from_scenario(scenario)),
+            has_tiers: is_about_tiers(assignment),
+            system: Rc::new(TieredSystem::with_listed_tasks(scenario)),
             previous: old.map(|old| Rc::clone(&old.system)),
             refusal: None,
             report: report.filter(|report| !report.is_running || report.design == design),

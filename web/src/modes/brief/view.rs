@@ -1,5 +1,5 @@
-//! A design brief: the task and its goals beside the live system, and below the system the settings
-//! that the student may change.
+//! A design brief: the task and its goals beside the picture of the run, and below the picture the
+//! settings that the student may change.
 
 mod changes;
 mod goals;
@@ -7,7 +7,7 @@ mod goals;
 use crate::modes::brief::state::{BriefRequest, BriefState};
 use crate::overlays::exercise::{solved_notice, student};
 use crate::page_url;
-use crate::stage::system;
+use crate::stage::{stage, system};
 use crate::state::{Command, Scene, filter_callback};
 use crate::widgets::setting::select;
 use crate::widgets::stylesheet::Stylesheet;
@@ -17,13 +17,6 @@ use yew::{Callback, Html, MouseEvent, html};
 
 /// Renders the open brief.
 pub fn brief(scene: &Scene, state: &BriefState) -> Html {
-    let on_select = scene.emit.reform(|part| Command::to_mode(BriefRequest::Select(part)));
-    let difference = state
-        .previous
-        .as_ref()
-        .and_then(|previous| state.system.describe_difference(previous, scene.ui.lang));
-    // A phone draws the tiers from top to bottom, so the diagram's height follows their depth.
-    let depth = state.system.tiers.iter().map(|tier| tier.depth).max().unwrap_or_default();
     html! {
         <div class="brief" id="brief" data-testid="brief">
             <Stylesheet text={include_str!("style.css")} />
@@ -33,15 +26,36 @@ pub fn brief(scene: &Scene, state: &BriefState) -> Html {
                 <div class="brief-help" id="brief-help" tabindex="-1">{ completion_code(scene, state) }{ hints(scene, state) }</div>
                 { footer(scene, state) }
             </div>
-            <div class="brief-main">
-                <div class="brief-system" id="stage" tabindex="-1" ~style={format!("--depth: {depth}")}>
-                    <header>{ system::headline(scene, &on_select) }{ seed_chooser(scene, state) }</header>
-                    { system::diagram(scene, state.selected, &on_select) }
-                </div>
-                { changes::card(scene, state) }
-                { system::charts(scene, &difference.unwrap_or_default()) }
-            </div>
+            if state.has_tiers { { tiers(scene, state) } } else { { own_picture(scene, state) } }
         </div>
+    }
+}
+
+/// Renders a system of tiers with its diagnosis, its settings and its charts.
+fn tiers(scene: &Scene, state: &BriefState) -> Html {
+    let on_select = scene.emit.reform(|part| Command::to_mode(BriefRequest::Select(part)));
+    let difference = state
+        .previous
+        .as_ref()
+        .and_then(|previous| state.system.describe_difference(previous, scene.ui.lang));
+    // A phone draws the tiers from top to bottom, so the diagram's height follows their depth.
+    let depth = state.system.tiers.iter().map(|tier| tier.depth).max().unwrap_or_default();
+    html! {
+        <div class="brief-main">
+            <div class="brief-system" id="stage" tabindex="-1" ~style={format!("--depth: {depth}")}>
+                <header>{ system::headline(scene, &on_select) }{ seed_chooser(scene, state) }</header>
+                { system::diagram(scene, state.selected, &on_select) }
+            </div>
+            { changes::card(scene, state) }
+            { system::charts(scene, &difference.unwrap_or_default()) }
+        </div>
+    }
+}
+
+/// Renders the scenario's own picture with the settings.
+fn own_picture(scene: &Scene, state: &BriefState) -> Html {
+    html! {
+        <div class="brief-main brief-topic">{ stage(scene) }{ changes::card(scene, state) }</div>
     }
 }
 

@@ -39,15 +39,20 @@ pub fn own_draft_id(student: &str) -> DraftId {
     DraftId::new(&format!("{KEY_PREFIX}draft"), student)
 }
 
+/// Returns the name of the student's code at `address`.
+pub fn draft_id(address: &RaftAddress, student: &str) -> DraftId {
+    match address {
+        RaftAddress::Exercise(number) => {
+            DraftId::new(&format!("{KEY_PREFIX}bug-{number}"), student)
+        }
+        _ => own_draft_id(student),
+    }
+}
+
 impl Code {
     /// Reads the code at `address`, which is `starter` until its first edit.
     pub fn read(address: &RaftAddress, starter: Rc<str>, student: &str, storage: &Storage) -> Self {
-        let id = match address {
-            RaftAddress::Exercise(number) => {
-                DraftId::new(&format!("{KEY_PREFIX}bug-{number}"), student)
-            }
-            _ => own_draft_id(student),
-        };
+        let id = draft_id(address, student);
         let results = Stage::ALL.map(|stage| {
             ["passed", "failed"].map(|result| storage.get(&result_key(&id, stage, result)).cloned())
         });

@@ -193,12 +193,7 @@ impl OwnRaft {
     fn on_pass(&mut self, search: &Search, common: &mut Common) {
         self.record(search, Some(true), common);
         if common.ui.embed.is_some() {
-            common.post_event(vec![
-                ("event", "solved".into()),
-                ("code", String::new()),
-                ("script", search.source.to_string()),
-                ("stage", search.stage.name().into()),
-            ]);
+            common.post_solved_script(&search.source, Some(search.stage.name()));
         }
 
         if search.stage == self.stage {

@@ -3,10 +3,11 @@
 //! all its parameters counts as one action.
 
 use crate::browser;
-use crate::inspector::policies::{PolicyChooser, input_policy_view};
+use crate::inspector::policies::{PolicyChooser, input_policy_view, policy_input};
 use crate::state::action::{ActionContext, input_command};
 use crate::state::exercise::ActiveExercise;
 use crate::state::{Command, Scene, SelectedItem, filter_callback};
+use switchyard_api::exercise::AllowedPolicies;
 use switchyard_api::scenario::{All, Input};
 use switchyard_api::subject::PictureKind;
 use switchyard_api::trace::PolicyFamily;
@@ -79,7 +80,7 @@ pub fn input_controls(scene: &Scene, active: &ActiveExercise) -> Html {
     let finish_time = if can_finish { exercise.scenario.until } else { None };
     html! {
         <div class="deeds">
-            { for allowed_input_kinds.filter_map(family).map(|family| html! { <PolicyForm key={format!("{} {family:?}", active.assignment.name())} scene={scene.clone()} {family} {starts_over} /> }) }
+            { for allowed_input_kinds.filter_map(family).map(|family| html! { <PolicyForm key={format!("{} {family:?}", active.assignment.name())} scene={scene.clone()} {family} allowed={exercise.policies.clone()} {starts_over} /> }) }
             <div class="verbs">if wants_node { { node_selector(scene) } }{ for buttons }</div>
             if exercise.may.iter().any(|name| MESSAGE_INPUTS.contains(&name.as_str())) {
                 <p class="soft">{ scene.translate(Text::GameClickMessage) }</p>
@@ -163,6 +164,7 @@ struct PolicyForm {
 struct Props {
     scene: Scene,
     family: PolicyFamily,
+    allowed: AllowedPolicies,
     /// Whether applying the policy restarts the exercise.
     starts_over: bool,
 }
@@ -189,16 +191,16 @@ impl Component for PolicyForm {
     }
 
     fn view(&self, cx: &Context<Self>) -> Html {
-        let Props { scene, family, starts_over } = cx.props();
+        let Props { scene, family, allowed, starts_over } = cx.props();
         let view = &scene.frame.view;
         let active_policy = match family {
             PolicyFamily::Queue => &view.queue_policy,
             PolicyFamily::Balance => &view.balance_policy,
             _ => &view.place_policy,
         };
-        let policy = self.chosen.as_ref().map_or(active_policy, |(view, _)| view).clone();
-        let pending_input = self
-            .chosen
+        let chosen = self.chosen.clone().or_else(|| first_offer(allowed, *family, active_policy));
+        let policy = chosen.as_ref().map_or(active_policy, |(view, _)| view).clone();
+        let pending_input = chosen
             .as_ref()
             .filter(|(view, _)| *starts_over || view != active_policy)
             .map(|(_, input)| input.clone());
@@ -208,11 +210,24 @@ impl Component for PolicyForm {
         // With `uses_pickers`, durations are chosen from a list instead of typed.
         html! {
             <div class="rule">
-                <PolicyChooser family={*family} {policy} lang={scene.ui.lang} prefix="task-" uses_pickers=true pinned={self.pinned.clone()} emit={cx.link().callback(|input| input)} />
+                <PolicyChooser family={*family} {policy} lang={scene.ui.lang} prefix="task-" uses_pickers=true pinned={self.pinned.clone()} allowed={allowed.clone()} emit={cx.link().callback(|input| input)} />
                 <button class="plain main" data-testid="task-apply" aria-disabled={disabled.to_string()} {onclick}>{ scene.translate(if *starts_over { Text::ExerciseApplyAgain } else { Text::ExerciseApply }) }</button>
             </div>
         }
     }
+}
+
+/// Returns the policy with which the form opens, if the exercise does not offer the `active` one.
+fn first_offer(
+    allowed: &AllowedPolicies,
+    family: PolicyFamily,
+    active: &PolicyView,
+) -> Option<(PolicyView, Input)> {
+    if allowed.allows(family, active.key) {
+        return None;
+    }
+    let input = policy_input(family, allowed.keys(family)?.first()?)?;
+    Some((input_policy_view(&input)?, input))
 }
 
 #[cfg(test)]

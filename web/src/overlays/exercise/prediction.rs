@@ -11,14 +11,12 @@ use yew::{Component, Context, Html, classes, html};
 pub struct Prediction {
     /// The index of the correct choice, and the time at which it comes true.
     answer: Option<(usize, Time)>,
-    guess: Option<usize>,
     /// Whether the run has reached the time of the answer. Rewinding does not reset the flag.
     is_revealed: bool,
 }
 
 impl Component for Prediction {
-    /// The index of the student's choice.
-    type Message = usize;
+    type Message = ();
     type Properties = Scene;
 
     fn create(cx: &Context<Self>) -> Self {
@@ -28,16 +26,7 @@ impl Component for Prediction {
             .exercise
             .as_ref()
             .and_then(|exercise| exercise.assignment.correct_choice());
-        Self { answer, guess: None, is_revealed: false }
-    }
-
-    fn update(&mut self, cx: &Context<Self>, guess: usize) -> bool {
-        let is_open = self.guess.is_none() && !self.is_revealed;
-        if is_open {
-            self.guess = Some(guess);
-            cx.props().send(Command::Play(true));
-        }
-        is_open
+        Self { answer, is_revealed: false }
     }
 
     fn changed(&mut self, cx: &Context<Self>, old: &Scene) -> bool {
@@ -66,16 +55,18 @@ impl Component for Prediction {
 
         let file = exercise.assignment.file();
         let language_tag = scene.ui.lang.tag();
+        let is_open = exercise.guess.is_none() && !self.is_revealed;
         let choices = file.choices.iter().enumerate().map(|(index, choice)| {
-            let is_chosen = self.guess == Some(index);
-            let is_closed = !is_chosen && (self.guess.is_some() || self.is_revealed);
+            let is_chosen = exercise.guess == Some(index);
+            let is_closed = !is_chosen && !is_open;
+            let onclick = is_open.then(|| scene.command_callback(Command::Guess(index)));
             html! {
                 <button class={classes!("plain", if is_chosen { "main" } else { "boxed" })} data-testid={format!("guess-{index}")}
-                    aria-pressed={is_chosen.to_string()} aria-disabled={is_closed.to_string()} onclick={cx.link().callback(move |_| index)}>{ choice.description(language_tag) }</button>
+                    aria-pressed={is_chosen.to_string()} aria-disabled={is_closed.to_string()} {onclick}>{ choice.description(language_tag) }</button>
             }
         });
 
-        let verdict = self.guess.map(|guess| {
+        let verdict = exercise.guess.map(|guess| {
             scene.translate(if guess == correct {
                 Text::PredictionRight
             } else {
@@ -105,7 +96,7 @@ impl Component for Prediction {
                             <p class="bad">{ scene.translate(Text::PredictionRunWasChanged) }</p>
                         }
                     </div>
-                    if self.guess.is_some() && !self.is_revealed {
+                    if exercise.guess.is_some() && !self.is_revealed {
                         <button class="plain boxed" data-testid="guess-skip" onclick={scene.command_callback(Command::Seek(at))}>{ scene.translate(Text::PredictionSkip) }</button>
                     }
                 </div>

@@ -71,6 +71,8 @@ pub(super) enum Unit {
     /// Values that are separated by commas.
     List,
     Word,
+    /// Any number with or without a unit, for a setting whose value the scenario leaves out.
+    Unknown,
 }
 
 impl Setting {
@@ -142,6 +144,7 @@ impl Setting {
             _ if is_none && self.is_optional => Ok("null".to_owned()),
             (_, Unit::Word) if text.is_empty() => Err(expected(Text::SettingExpectsName)),
             (_, Unit::Word) => Ok(quoted(text)),
+            (_, Unit::Unknown) => Ok(to_yaml_scalar(text)),
             (_, Unit::List) if is_none => Ok("[]".to_owned()),
             (_, Unit::List) => {
                 let entries = text.split([',', '，']);

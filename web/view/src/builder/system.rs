@@ -123,6 +123,11 @@ impl TieredSystem {
         system
     }
 
+    /// Builds a system whose settings include those of the listed tasks, as a brief's may.
+    pub fn with_listed_tasks(scenario: Scenario) -> Self {
+        Self { document: to_json_value(&scenario), ..Self::from_scenario(scenario) }
+    }
+
     pub fn scenario(&self) -> &Scenario {
         &self.scenario
     }

@@ -1,11 +1,11 @@
-//! The card "What you may change": a table of the settings that a brief allows, and the budget.
+//! The card "What you may change": the settings that a brief allows, and the budget.
 
-use super::{on_click, with_numbers};
+use super::{on_click, seed_chooser, with_numbers};
 use crate::modes::brief::state::{BriefRequest, BriefState};
 use crate::state::{Command, Scene};
 use crate::widgets::setting::{self, SettingControl};
 use switchyard_api::exercise::DesignBrief;
-use switchyard_view::builder::brief::{Cell, ChangeRow, ChangeTable};
+use switchyard_view::builder::brief::{Cell, ChangeRow, ChangeTable, allowed_setting, range_ends};
 use switchyard_view::numbers::format_trimmed;
 use switchyard_view::pictures::ClickAction;
 use switchyard_view::text::Text;
@@ -17,21 +17,53 @@ const METER_CELLS_MAX: f64 = 32.0;
 /// Renders the card.
 pub fn card(scene: &Scene, state: &BriefState) -> Html {
     let table = ChangeTable::new(&state.system, state.rules().changes(), scene.ui.lang);
-    let headings =
-        table.columns.iter().map(String::as_str).chain([scene.translate(Text::BriefCores)]);
     html! {
         <div class="brief-changes" data-testid="changes">
             { setting::styles() }
             <header>
                 <h3>{ scene.translate(Text::BriefChanges) }</h3>
+                if !state.has_tiers { { seed_chooser(scene, state) } }
                 <button class="link" data-testid="task-again" onclick={on_click(scene, BriefRequest::StartOver)}>{ scene.translate(Text::ExerciseRestart) }</button>
             </header>
-            <table>
-                <thead><tr><td />{ for headings.map(|heading| html! { <th scope="col">{ heading }</th> }) }</tr></thead>
-                <tbody>{ for table.rows.iter().map(|row| table_row(scene, state, row)) }</tbody>
-            </table>
+            if state.has_tiers { { tier_table(scene, state, &table) } } else { { fields(scene, state) } }
             { state.rules().budget().map(|budget| meter(scene, state, &table, budget)) }
         </div>
+    }
+}
+
+/// Renders a labelled control for each setting, with its allowed range.
+fn fields(scene: &Scene, state: &BriefState) -> Html {
+    let lang = scene.ui.lang;
+    let emit = &scene.emit.reform(|change| Command::to_mode(BriefRequest::Change(change)));
+    let changes = state.rules().changes();
+    let settings: Vec<_> =
+        changes.iter().map(|it| allowed_setting(&state.system, it, lang)).collect();
+
+    let fields = settings.iter().zip(changes).map(|(setting, change)| {
+        // Two groups of nodes have settings of the same name, which only their paths tell apart.
+        let is_ambiguous = settings.iter().filter(|other| other.label == setting.label).count() > 1;
+        let name = if is_ambiguous { &setting.path } else { &setting.label };
+        let range = range_ends(setting, change)
+            .map(|[min, max]| with_numbers(scene, Text::BriefRangeHint, min.value, max.value));
+        let refusal = state.refusal.as_ref();
+        html! {
+            <div>
+                <p><b>{ name }</b>{ " " }<small>{ range }</small></p>
+                { SettingControl { setting, lang, name, refusal, emit, prepare: None }.render() }
+            </div>
+        }
+    });
+    html! { <div class="brief-fields">{ for fields }</div> }
+}
+
+fn tier_table(scene: &Scene, state: &BriefState, table: &ChangeTable) -> Html {
+    let headings =
+        table.columns.iter().map(String::as_str).chain([scene.translate(Text::BriefCores)]);
+    html! {
+        <table>
+            <thead><tr><td />{ for headings.map(|heading| html! { <th scope="col">{ heading }</th> }) }</tr></thead>
+            <tbody>{ for table.rows.iter().map(|row| table_row(scene, state, row)) }</tbody>
+        </table>
     }
 }
 

@@ -87,6 +87,23 @@ fn open_failure(scene: &Scene, goal: usize, seed: u64) -> Callback<MouseEvent> {
 /// screen has out of sight.
 fn cause(scene: &Scene, state: &BriefState, failure: &ShownFailure) -> Html {
     let seed = state.seed();
+    let content = if state.has_tiers {
+        diagnosis(scene, state, failure)
+    } else {
+        scene.translate_with(Text::BriefEndShown, &[&seed.to_string()]).into()
+    };
+    let onclick = open_failure(scene, failure.goal, seed).reform(|event: MouseEvent| {
+        browser::focus("stage");
+        event
+    });
+    html! {
+        <button class="brief-cause" data-testid="cause" {onclick}><span>{ content }</span>{ icon("down") }</button>
+    }
+}
+
+/// Renders the name of the cause in a system of tiers, and the moment that shows it.
+fn diagnosis(scene: &Scene, state: &BriefState, failure: &ShownFailure) -> Html {
+    let seed = state.seed();
     let is_worst = state.worst_failed_seed(failure.goal) == Some(seed);
     let shown = if is_worst { Text::BriefWorstSeedShown } else { Text::BriefSeedShown };
     let goal = diagnosed_goal(&state.rules().goals()[failure.goal]);
@@ -101,13 +118,5 @@ fn cause(scene: &Scene, state: &BriefState, failure: &ShownFailure) -> Html {
         ),
         None => ("", scene.translate(Text::BriefFindingCause).to_owned()),
     };
-    let onclick = open_failure(scene, failure.goal, seed).reform(|event: MouseEvent| {
-        browser::focus("stage");
-        event
-    });
-    html! {
-        <button class="brief-cause" data-testid="cause" {onclick}>
-            <span><b>{ scene.translate(Text::BriefCause) }</b>{ name }<small>{ detail }</small></span>{ icon("down") }
-        </button>
-    }
+    html! { <><b>{ scene.translate(Text::BriefCause) }</b>{ name }<small>{ detail }</small></> }
 }

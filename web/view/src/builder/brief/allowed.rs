@@ -67,21 +67,12 @@ pub(super) fn number_field(path: &str, value: f64, unit: Unit) -> Setting {
 
 /// Returns the setting of `change`, with a control that offers only the allowed values. A path that
 /// the builder has no control for is its own label.
-pub(super) fn allowed_setting(
-    system: &TieredSystem,
-    change: &AllowedChange,
-    lang: Lang,
-) -> Setting {
-    let path = &change.path;
-    let mut setting = system.setting(path, lang).unwrap_or_else(|| {
-        let stored = system.text_at(path);
-        let unit = if stored.ends_with('s') && parse_any(&stored).is_some() {
-            Unit::Time("s")
-        } else {
-            Unit::Number
-        };
-        Setting::new(path, path, &stored, Control::Field, unit)
-    });
+pub fn allowed_setting(system: &TieredSystem, change: &AllowedChange, lang: Lang) -> Setting {
+    let known = system.setting(&change.path, lang);
+    // A range applies to the value of a distribution, and not to the choice of its kind.
+    let known =
+        known.filter(|it| change.range.is_none() || !matches!(it.control, Control::Select(_)));
+    let mut setting = known.unwrap_or_else(|| plain_setting(system, &change.path));
 
     setting.is_optional = change.allows(&Value::Null);
     match (range_ends(&setting, change), &setting.control) {
@@ -101,6 +92,21 @@ pub(super) fn allowed_setting(
         }
     }
     setting
+}
+
+/// Returns a field for the value at `path`, whose unit is guessed from that value.
+fn plain_setting(system: &TieredSystem, path: &str) -> Setting {
+    // A distribution that is a constant has its value one level down.
+    let mut stored = system.text_at(&format!("{path}.fixed"));
+    if stored.is_empty() {
+        stored = system.text_at(path);
+    }
+    let unit = match parse_any(&stored) {
+        Some(_) if stored.ends_with('s') => Unit::Time("s"),
+        Some(_) if stored.parse::<f64>().is_ok() => Unit::Number,
+        _ => Unit::Unknown,
+    };
+    Setting::new(path, path, &stored, Control::Field, unit)
 }
 
 /// Returns the option that sets `setting` to `value`.
