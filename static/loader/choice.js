@@ -35,6 +35,8 @@ const STAGE_ONLY_SCENARIOS = [
 const OPENING_STORY = ["", "raft"];
 /** The views that are no panels. */
 const PICTURE_VIEWS = ["stage", "headline", "subject", "main", "overview"];
+/** The options that give a figure variants or numbers. Each of the others needs one of these. */
+const VARIANT_OPTIONS = ["set", "knob", "show", "from", "steps", "quotes"];
 /** The length of the longest link that is read. One that names a built-in scenario by its key is far shorter. */
 const LINK_LENGTH_MAX = 4_000;
 
@@ -64,7 +66,7 @@ function isStoryOrGame(fragment, query) {
 
 /** @param {(name: string) => string | null} option returns a figure's option */
 async function isPlainFigure(option) {
-  if (option("exercise") !== null || option("raft") !== null) return false;
+  if (["exercise", "raft", ...VARIANT_OPTIONS].some((name) => option(name) !== null)) return false;
   const views = (option("views") ?? "stage").split(/[\s,]+/).filter(Boolean);
   if (!views.every((view) => PICTURE_VIEWS.includes(view))) return false;
   const story = option("story");

@@ -13,8 +13,10 @@
 //   <switchyard-figure scenario="leader-crash" views="stage,lanes">...</switchyard-figure>
 //
 // Attributes: scenario (a built-in's name, the address of a YAML file, the YAML itself, or a link's text), exercise and story (the same),
-// raft, student, solution, views, parts, follow, at, autoplay, speed, controls, theme, language, height, consistency; at a <div> each with `data-` before it. The views `operations`
-// and `messages` are the laboratory's, and take its scenarios and histories. Events: ready, event, solved, error.
+// raft, student, solution, views, parts, follow, at, autoplay, speed, controls, theme, language, height, consistency, and for a control
+// and numbers set, knob, values, names, slider, label, show, labels, from, steps, says; at a <div> each with `data-` before it. The views
+// `operations` and `messages` are the laboratory's, and take its scenarios and histories. Events: ready, change, event, solved, error.
+// <span data-figure="ID" data-show="all.wait.mean"> quotes a number of the figure with that id, and data-show="value" its chosen value.
 // Methods: play(), pause(), seek("12.5s"), act("crash: w1"), vary(link), reset(), state(): promises of the state; a <div> has the element
 // with them as its property `figure`. The program is fetched when the figure is in sight and started, by a frame from where
 // this script comes from; all figures of a page share what it fetched. Parts for style sheets: start, reason, frame.
@@ -26,7 +28,10 @@ const base = new URL("./", import.meta.url);
 // that is pinned to a release must keep the copy that its own script names.
 /** @param {HTMLElement} figure */
 const siteOf = (figure) => new URL("./", figure.getRootNode().host?.closest("[data-switchyard]")?.querySelector("script[src$='/embed.js']")?.src ?? base);
-const passed = ["exercise", "story", "raft", "student", "solution", "views", "parts", "follow", "at", "autoplay", "speed", "controls", "theme", "language"];
+const passed = ["exercise", "story", "raft", "student", "solution", "views", "parts", "follow", "at", "autoplay", "speed", "controls", "theme", "language",
+  "set", "knob", "values", "names", "slider", "label", "show", "labels", "from", "steps", "says"];
+// The attributes that HTML, frameworks and converters give an element, beside those with a hyphen or another sign in their name.
+const FOREIGN = /^(on.+|class|id|style|title|lang|dir|hidden|inert|slot|part|exportparts|is|role|tabindex|accesskey|autofocus|auto(capitalize|correct)|contenteditable|draggable|enterkeyhint|inputmode|item.+|nonce|popover|spellcheck|translate|writingsuggestions|align|width|name|markdown|running|external|line|sourcepos|pos|key|ref|index|test(id)?|cy|qa|react.+|hk|aos|step|slide|fragment|tag|type|block|region|.*[^a-z].*)$/;
 const PATIENCE = 20_000;
 const PIXELS = /^\s*\d+(\.\d+)?(px)?\s*$/;
 // The slides of reveal.js, which Quarto uses too, and of Marp.
@@ -44,6 +49,8 @@ const words = {
 };
 const style = `
 :host { display: block; position: relative; contain: content; }
+@media screen { :host { min-height: 60px; } }
+@media print { button, p { display: none; } iframe { break-inside: avoid; } }
 :host([hidden]) { display: none; }
 iframe { display: block; box-sizing: border-box; width: 100%; border: 1px solid #8b877866; border-radius: 10px; }
 button { font: 600 14px/1.4 system-ui, sans-serif; min-height: 44px; padding: 8px 18px; margin: 8px 0; border: 0; border-radius: 8px;
@@ -77,6 +84,19 @@ const themeAround = (element) => {
   known = { color, theme: 0.3 * red + 0.59 * green + 0.11 * blue > 140 ? "dark" : "light" };
   return known.theme;
 };
+
+/**
+ * Returns the name of an attribute that the author of a figure has probably misspelt. The frame says what was meant.
+ * @param {Element} element the figure, or the <div> that it stands in
+ * @returns {string | undefined}
+ */
+const unknownAttribute = (element) => element.getAttributeNames().find((name) => {
+  const known = SwitchyardFigure.observedAttributes;
+  const bare = name.replace(/^data-/, "");
+  // The element takes its attributes without the prefix.
+  if (known.includes(bare)) return bare !== name && element instanceof SwitchyardFigure;
+  return known.includes(bare.replaceAll("-", "")) || (bare !== "switchyard" && !FOREIGN.test(bare));
+});
 
 class SwitchyardFigure extends HTMLElement {
   static observedAttributes = ["scenario", "height", "consistency", ...passed];
@@ -113,7 +133,6 @@ class SwitchyardFigure extends HTMLElement {
       this.#parts.reason.setAttribute("role", "status");
     }
     this.#parts.start.textContent = this.#invitation();
-    this.#parts.start.classList.toggle("over", !!this.#slide());
     this.#parts.still.classList.toggle("fitted", !!this.#slide());
     if (this.#slide()) this.#stillWatcher.observe(this.#parts.still);
     addEventListener("message", this.#hear);
@@ -121,12 +140,35 @@ class SwitchyardFigure extends HTMLElement {
     // A page's dark switch sets an attribute of its root or its body.
     for (const root of [document.documentElement, document.body]) this.#watcher.observe(root, { attributes: true });
     for (const [target, type] of changes) target.addEventListener(type, this.#follow);
-    if (this.#is("autoplay")) {
-      this.#sight = new IntersectionObserver((seen) => {
-        if (seen.some((entry) => entry.isIntersecting)) this.#try();
-      });
-      this.#sight.observe(this);
+    this.#sight = new IntersectionObserver((seen) => {
+      if (seen.some((entry) => entry.isIntersecting)) this.#try();
+    });
+    if (this.#is("autoplay")) this.#sight.observe(this);
+    // A text needs its numbers when it is read, so a figure that is quoted does not wait for its button.
+    this.#findQuotes().then((quotes) => {
+      if (quotes.length === 0 || this.#frame || !this.isConnected) return;
+      for (const element of [this, ...quotes]) this.#sight.observe(element);
+    });
+  }
+
+  // The element that the page's author has written.
+  #outside() {
+    const { host } = this.getRootNode();
+    return host?.figure === this ? host : this;
+  }
+
+  // The elements of the page's text that show a number or the chosen value of this figure.
+  #quotes() {
+    const outside = this.#outside();
+    return outside.id ? [...outside.getRootNode().querySelectorAll(`[data-figure="${CSS.escape(outside.id)}"][data-show]`)] : [];
+  }
+
+  // The text after a figure may still be on its way.
+  async #findQuotes() {
+    if (this.#outside().id && document.readyState === "loading") {
+      await new Promise((done) => document.addEventListener("DOMContentLoaded", done, { once: true }));
     }
+    return this.#quotes();
   }
 
   disconnectedCallback() {
@@ -169,7 +211,7 @@ class SwitchyardFigure extends HTMLElement {
   // The reader has asked for the figure, and need not press play as well. An exercise waits until its task has been read,
   // and a figure without controls could not be paused. Playing would also leave the moment that the author chose with `at`.
   #startAndPlay() {
-    const keepsMoment = this.hasAttribute("at") && !this.#is("autoplay");
+    const keepsMoment = (this.hasAttribute("at") || this.hasAttribute("steps")) && !this.hasAttribute("from") && !this.#is("autoplay");
     const waits = keepsMoment || this.#isOff("autoplay") || this.#isOff("controls") || this.hasAttribute("exercise") || this.hasAttribute("story") || this.hasAttribute("raft") || this.#isOfLaboratory();
     if (waits || matchMedia("(prefers-reduced-motion: reduce)").matches) this.#try();
     else this.play().catch(() => {});
@@ -254,6 +296,10 @@ class SwitchyardFigure extends HTMLElement {
       return `${new URL("lab/", siteOf(this))}?${query}#${encodeURIComponent(scenario)}`;
     }
     if (scenario) asked.set("scenario", scenario);
+    const quotes = new Set((await this.#findQuotes()).map((quote) => quote.dataset.show.trim()));
+    if (quotes.size > 0) asked.set("quotes", [...quotes].join("|"));
+    const unknown = unknownAttribute(this.#outside());
+    if (unknown) asked.set("unknown", unknown);
     return `${new URL("embed/", siteOf(this))}#${asked}`;
   }
 
@@ -279,10 +325,12 @@ class SwitchyardFigure extends HTMLElement {
 
   // A still that is too high for its slide gets narrower, because its markup belongs to the page.
   #fitStill() {
-    const { still } = this.#parts;
+    const { still, start } = this.#parts;
+    const hasImage = !!(this.getRootNode().host ?? this).querySelector("img");
+    start.classList.toggle("over", hasImage);
     still.style.maxWidth = "";
     const share = Math.max(this.#room(still), 120) / still.offsetHeight;
-    if (share < 1 && (this.getRootNode().host ?? this).querySelector("img")) still.style.maxWidth = `${Math.floor(100 * share)}%`;
+    if (share < 1 && hasImage) still.style.maxWidth = `${Math.floor(100 * share)}%`;
   }
 
   #follow = () => {
@@ -359,6 +407,14 @@ class SwitchyardFigure extends HTMLElement {
         this.#frame.go(this);
         if (this.getAttribute("height") && !PIXELS.test(this.getAttribute("height"))) tell("error", { message: "height is ignored: expected a number of pixels" });
         return tell("ready", read(data.state));
+      case "change": {
+        const detail = read(data.detail);
+        for (const quote of this.#quotes()) {
+          const key = quote.dataset.show.trim();
+          if (Object.hasOwn(detail.texts, key)) quote.textContent = detail.texts[key];
+        }
+        return tell("change", detail);
+      }
       case "height":
         return this.#rise(Number(data.height) || undefined);
       case "event":
@@ -411,12 +467,12 @@ const wear = (host) => {
     if (value !== null) figure.setAttribute(name, value);
   }
   if (host.dataset.switchyard) figure.setAttribute("scenario", host.dataset.switchyard);
-  for (const name of ["ready", "event", "solved", "error"]) {
+  for (const name of ["ready", "change", "event", "solved", "error"]) {
     figure.addEventListener(name, ({ detail }) => host.dispatchEvent(new CustomEvent(name, { detail })));
   }
   figure.append(document.createElement("slot"));
-  host.attachShadow({ mode: "open" }).append(figure);
   host.figure = figure;
+  host.attachShadow({ mode: "open" }).append(figure);
 };
 const wearAll = () => document.querySelectorAll("div[data-switchyard]").forEach(wear);
 

@@ -349,8 +349,8 @@ async fn a_small_figure_keeps_ring_logs_buttons_and_play_in_sight() -> Result<()
 }
 
 async fn enter_figure(page: &Page) -> Result<()> {
-    let frame =
-        "return document.querySelector('switchyard-figure').shadowRoot.querySelector('iframe')";
+    let frame = "const figure = document.querySelector('switchyard-figure') ?? document.querySelector('div[data-switchyard]').figure;
+        return figure.shadowRoot.querySelector('iframe')";
     let frame: Value = page.evaluate(frame, vec![]).await?;
     let id =
         frame.as_object().and_then(|frame| frame.values().next()?.as_str()).context("a frame")?;

@@ -50,6 +50,7 @@ mod database;
 mod elastic; // Autoscaling.
 mod embed;
 mod snippet;
+mod variants; // The control and the numbers of an embedded figure.
 mod converters;
 mod exercises;
 mod exercise_maker;

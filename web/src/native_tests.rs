@@ -17,6 +17,7 @@ mod keeping_work;
 mod typed_text;
 mod addresses;
 mod small_program;
+mod variants;
 mod waiting_requests;
 mod links;
 mod saved_runs;

@@ -14,7 +14,7 @@
 //! | `machine`, `mode_stack` | the way of an event through the modes |
 //! | `runs`, `history`, `opening` | the one way to replace the run; the address that is written; the address that is read |
 //! | `autosave` | the unsaved run |
-//! | `racing`, `presentation`, `recording` | the tools |
+//! | `racing`, `presentation`, `recording`, `variants` | the tools |
 //! | `commands`, and the other files | what each command changes |
 
 mod effect;
@@ -49,6 +49,7 @@ mod runs;
 mod scenario_text;
 mod time_travel;
 mod tools;
+mod variants;
 
 pub use breadcrumb::describe_command;
 pub use effect::{Effect, HostMessage, Job, Timer, WorkerId};
@@ -61,6 +62,7 @@ pub use racing::RaceTool;
 pub use recording::RecorderTool;
 pub use runs::{NewRun, RunChange};
 pub use tool::Tool;
+pub use variants::VariantTool;
 
 use crate::address::Address;
 use crate::shell::announcer::Announcer;

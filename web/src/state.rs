@@ -9,6 +9,8 @@ mod layout;
 pub mod race;
 // A scenario's one adjustable parameter.
 pub mod knob;
+// The control and the numbers of an embedded figure.
+pub mod variants;
 pub mod cluster;
 pub mod column_mapping;
 pub mod database;

@@ -16,6 +16,7 @@ pub mod summary;
 pub mod width;
 // The control for a scenario's adjustable parameter.
 pub mod knob;
+pub mod variants;
 // The suggestion of what to try when a run ends.
 pub mod next_suggestion;
 // Warnings about settings that have no effect or conflict.

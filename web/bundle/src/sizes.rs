@@ -49,7 +49,7 @@ const QUESTIONS_MAX: usize = 330_000;
 /// The gzip budget of the program that answers questions on logical clocks.
 const CLOCKS_MAX: usize = 117_000;
 /// The gzip budget of the script for the custom HTML element that embeds a simulation as a figure.
-const ELEMENT_MAX: usize = 6_300;
+const ELEMENT_MAX: usize = 7_400;
 /// The gzip budget of a single-file figure, including the interpreter but not the run or the font.
 const SINGLE_FILE_MAX: usize = 3_025_000;
 /// The style sheet with the font, which all pages share and which has a budget of its own.

@@ -3,6 +3,7 @@
 
 use super::Lang;
 use switchyard_api::expect::{ExpectationResult, ExpectationWording};
+use switchyard_api::scenario::Bounds;
 use switchyard_text::capitalised;
 
 /// The label of each of the core's metrics, without a statistic before it or a name after it.
@@ -213,6 +214,14 @@ pub fn expectation_label(lang: Lang, expectation: &ExpectationResult) -> String 
     format!("{}：{bounds}", chinese.unwrap_or(label))
 }
 
+/// Returns the name of the metric `key` in words, such as `mean waiting time`. A condition stays as
+/// it was written.
+pub fn metric_name(lang: Lang, key: &str) -> String {
+    let bounds = Bounds { min: None, max: None };
+    let label = ExpectationResult { name: key.to_owned(), bounds, value: None }.wording().label;
+    if lang == Lang::En { label } else { translate_label(&label).unwrap_or(label) }
+}
+
 /// Translates a label such as `p99 waiting time (web)`, or returns `None` if it is not a metric's.
 fn translate_label(label: &str) -> Option<String> {
     if let Some((_, chinese)) = LABELS.iter().find(|(english, _)| *english == label) {
@@ -237,7 +246,6 @@ fn translate_label(label: &str) -> Option<String> {
 mod tests {
     use super::*;
     use switchyard_api::expect::METRICS;
-    use switchyard_api::scenario::Bounds;
 
     #[test]
     fn the_translated_labels_are_those_of_the_metrics() {

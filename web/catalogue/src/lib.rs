@@ -26,7 +26,7 @@ pub mod pseudo_locale;
 pub use switchyard_text::fill_template;
 
 pub use class::class_name;
-pub use expectation::expectation_label;
+pub use expectation::{expectation_label, metric_name};
 pub use glossary::glossary_definition;
 pub use page::Text;
 pub use policy::{param_help, param_name, policy_name, policy_name_by_key, policy_summary};

@@ -95,8 +95,8 @@ impl Query {
         let [site, link, title, frame] = [site, link, title, &frame].map(escape_xml);
         format!(
             "<div data-switchyard=\"{link}\" data-views=\"{view}\"{model} data-language=\"{language_code}\" data-autoplay=\"true\">\n\
-             <details><summary>{title}</summary><iframe src=\"{frame}\" title=\"{title}\" width=\"100%\" height=\"640\" loading=\"lazy\"></iframe></details>\n\
-             <script async src=\"{site}embed.js\"></script>\n</div>"
+             <details><summary>{title}</summary><iframe src=\"{frame}\" title=\"{title}\" width=\"100%\" height=\"640\" loading=\"lazy\" data-external=\"1\"></iframe></details>\n\
+             <script async src=\"{site}embed.js\" data-external=\"1\"></script>\n</div>"
         )
     }
 }

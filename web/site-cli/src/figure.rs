@@ -194,6 +194,7 @@ fn standalone_page(
         speed: None,
         theme: (request.colour_scheme == ColourScheme::Dark).then_some(Theme::Dark),
         lang: Some(request.lang),
+        variants: None,
     };
 
     let page = options.page.as_deref().unwrap_or_default();

@@ -1,10 +1,12 @@
 //! The browser's part of an embedded figure: its height, its heading and its footer.
 
 use super::{App, Msg};
+use crate::overlays::race::RACE_BODY_ID;
 use crate::page::Event as PageEvent;
 use crate::shell::topbar::title;
 use crate::shell::{headline, host_messages};
 use crate::state::{Command, Scene};
+use crate::widgets::variants::BAR_ID;
 use crate::{browser, page_url};
 use gloo_events::EventListener;
 use switchyard_view::text::{Lang, Text};
@@ -21,10 +23,10 @@ impl App {
     /// Follows the size of the element that decides the height of a figure's frame, if there is one.
     pub(super) fn watch_figure_content(&mut self, cx: &Context<Self>) {
         let ui = &self.page.common().ui;
-        if let (Some(_), Some(id)) = (ui.embed, ui.mode.content_id) {
-            let on_resize = cx.link().callback(|()| Msg::Event(PageEvent::Resized));
-            self._figure_watcher = browser::watch_size(id, on_resize);
-        }
+        let Some(embed) = ui.embed else { return };
+        let id = ui.mode.content_id.unwrap_or(if embed.race { RACE_BODY_ID } else { BAR_ID });
+        let on_resize = cx.link().callback(|()| Msg::Event(PageEvent::Resized));
+        self._figure_watcher = browser::watch_size(id, on_resize);
     }
 
     /// Posts the figure's preferred height to the host page, if it has changed.
@@ -32,12 +34,13 @@ impl App {
         let common = self.page.common();
         let Some(options) = common.figure_options() else { return };
         let width = browser::window_width();
-        let height = if common.ui.mode.content_id.is_some() {
+        let height = if common.ui.mode.content_id.is_some() || common.ui.race.is_some() {
             browser::height_of(".page").unwrap_or_default() + FRAME_BORDERS
         } else if common.ui.mode.edited_role.is_some() {
             editor_height(width)
         } else {
             options.height(width, browser::height_of(".task"), Some(common.frame.picture_kind))
+                + browser::height_of(".variants").unwrap_or_default()
         };
 
         if height != self.figure_height {
@@ -96,6 +99,7 @@ fn picture_controls(scene: &Scene) -> Html {
         .embed
         .is_some_and(|embed| embed.stage && embed.controls && embed.knob && !embed.main_only);
     if !are_wanted
+        || ui.replaces_knob()
         || ui.mode.edited_role.is_some()
         || ui.exercise.is_some()
         || ui.shows_protocols(frame)

@@ -67,7 +67,7 @@ pub(super) fn page(scene: &Scene, mode: Option<&dyn Mode>, frontend: &dyn Fronte
             if embed.is_none() { { top_bar(scene) } }
             // A name tells a figure's landmark from that of the page around it.
             <main class="parts" aria-label={embed.is_some().then(|| scene.translate(Text::Stage))}>
-                if embed.is_some() { { figure::heading(scene) } }
+                if embed.is_some() { { figure::heading(scene) }{ scene.extras.variant_bar(scene) } }
                 { content }
             </main>
             if !ui.mode.hides_run && !has_turns && embed.is_none_or(|embed| embed.controls && !embed.overview) { { playback_bar(scene, timeline_parts) } }

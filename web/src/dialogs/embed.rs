@@ -1,11 +1,13 @@
 //! The embed dialog: options, a live preview, the snippet, and download sizes.
 
 mod choices;
+mod variants;
 mod view;
 
 use crate::background::{BackgroundWorker, WorkerJob, WorkerMessage};
 use crate::browser::save;
-use crate::state::Scene;
+use crate::state::share::link_of_frame;
+use crate::state::{Overlay, Scene};
 use crate::widgets::dialog::Modal;
 use crate::widgets::stylesheet::Stylesheet;
 use crate::{browser, page_url, panels};
@@ -17,8 +19,10 @@ use switchyard_api::builtin;
 use switchyard_api::clock::Time;
 use switchyard_api::link::RunLink;
 use switchyard_api::scenario::from_text;
+use switchyard_text::Message;
 use switchyard_view::embed::offline::{OfflinePage, TEMPLATE_PATH};
 use switchyard_view::embed::snippet::{INLINE_PICTURE_CHARS_MAX, Snippet, SnippetForm, data_url};
+use switchyard_view::embed::variants::Variants;
 use switchyard_view::embed::{EmbedOptions, VALUE_BYTES_MAX};
 use switchyard_view::embed_layout::EmbedLayout;
 use switchyard_view::numbers::format_time;
@@ -29,6 +33,7 @@ use switchyard_view::still::{ColourScheme, ExportRequest};
 use switchyard_view::story::Story;
 use switchyard_view::text::{Lang, Text};
 use switchyard_view::theme::Theme;
+use variants::{VariantEdit, VariantForm};
 use wasm_bindgen::JsCast;
 use wasm_bindgen_futures::spawn_local;
 use web_sys::MessageEvent;
@@ -95,6 +100,8 @@ pub enum Msg {
     Panel(Option<Tab>),
     /// Sets whether the player opens at the current simulated time instead of the start.
     StartAtCurrentTime(bool),
+    /// Changes the figure's knob or its number.
+    Variants(VariantEdit),
     /// Sets whether playback starts automatically.
     Autoplay(bool),
     /// Sets whether an embedded brief or level asks for the student's id.
@@ -155,6 +162,12 @@ pub struct EmbedDialog {
     starts_now: bool,
     form: SnippetForm,
     layout: EmbedLayout,
+    /// The form for a knob and a number, unless a story or an exercise is embedded.
+    variant_form: Option<VariantForm>,
+    /// The variants that the form describes, or the reason why they are invalid.
+    variants: Result<Option<Variants>, Message>,
+    /// The link of the run with the knob's first value, if there is a knob.
+    first_variant_link: Option<String>,
     autoplay: bool,
     /// The playground's playback speed, unless it is automatic.
     speed: Option<Speed>,
@@ -188,12 +201,19 @@ impl Component for EmbedDialog {
         let scene = cx.props();
         let session = scene.frame.session();
         let now = session.now();
-        // A figure holds one run, which in a race is the current lane.
-        let (mut runs, run_index) = super::export::ShownRun::all(scene);
-        let run = runs.swap_remove(run_index);
-        let link_at_now = run.link.encode();
-        let link_at_start =
-            RunLink { at: Time::ZERO, fingerprint: None, ..run.link.clone() }.encode();
+        let is_race = matches!(scene.ui.overlay(&scene.frame), Some(Overlay::Race(_)));
+        let (link, run_title) = if is_race {
+            let RunLink { lanes, lane_sets, .. } = link_of_frame(&scene.frame, &scene.ui);
+            let link = RunLink { lanes, lane_sets, ..RunLink::from_branch(&session, now, None) };
+            (link, scene.ui.title(&scene.frame))
+        } else {
+            // Any other comparison is embedded as its current run.
+            let (mut runs, run_index) = super::export::ShownRun::all(scene);
+            let run = runs.swap_remove(run_index);
+            (run.link, run.title)
+        };
+        let link_at_now = link.encode();
+        let link_at_start = RunLink { at: Time::ZERO, fingerprint: None, ..link.clone() }.encode();
 
         let embedded_story = scene.ui.mode.story.as_ref().and_then(|facts| {
             let link = Story::link_to(&facts.story.as_ref()?.to_yaml());
@@ -201,15 +221,15 @@ impl Component for EmbedDialog {
         });
         let title = match embedded_story {
             Some(_) => scene.ui.title(&scene.frame),
-            None => run.title,
+            None => run_title,
         };
 
         let PageChoices { form, theme, lang, height } = PageChoices::read(scene);
         let mut dialog = Self {
             link_at_now,
             link_at_start,
-            builtin_key: if session.inputs().is_empty() && embedded_story.is_none() {
-                builtin::key_of(&run.link.scenario)
+            builtin_key: if session.inputs().is_empty() && embedded_story.is_none() && !is_race {
+                builtin::key_of(&link.scenario)
             } else {
                 None
             },
@@ -230,6 +250,9 @@ impl Component for EmbedDialog {
                 starts_with_picture: scene.ui.shows_picture(&scene.frame),
                 ..EmbedLayout::WHOLE_CLUSTER
             },
+            variant_form: None,
+            variants: Ok(None),
+            first_variant_link: None,
             autoplay: false,
             speed: (!scene.frame.is_speed_auto).then_some(scene.frame.chosen_speed),
             theme,
@@ -248,6 +271,13 @@ impl Component for EmbedDialog {
             error: None,
             _listener: listener(cx),
         };
+        if is_race {
+            dialog.layout = dialog.layout.for_race();
+        }
+        if dialog.brief.is_none() && dialog.story.is_none() {
+            dialog.variant_form = Some(VariantForm::new(link.to_scenario(), is_race, scene));
+            dialog.read_variants();
+        }
         dialog.request_picture(cx);
 
         let link = cx.link().clone();
@@ -290,8 +320,10 @@ impl Component for EmbedDialog {
             }
             Msg::StartAtCurrentTime(now) => {
                 self.starts_now = now;
+                self.read_variants();
                 self.request_picture(cx);
             }
+            Msg::Variants(edit) => self.edit_variants(edit, cx),
             Msg::Autoplay(autoplay) => self.autoplay = autoplay,
             Msg::AskForId(asks) => self.asks_for_id = asks,
             Msg::Controls(controls) => self.layout.controls = controls,
@@ -415,7 +447,45 @@ impl EmbedDialog {
             speed,
             theme,
             lang,
+            variants: self.variants.clone().unwrap_or_default(),
         }
+    }
+
+    fn edit_variants(&mut self, edit: VariantEdit, cx: &Context<Self>) {
+        let Some(form) = &mut self.variant_form else { return };
+        // The still has neither the control nor the number, so the preview runs. It waits while the
+        // teacher types, because each key would load it anew.
+        self.is_preview_running = !matches!(edit, VariantEdit::Values(_) | VariantEdit::Label(_));
+        form.apply(edit, cx.props());
+
+        let old_link = self.first_variant_link.clone();
+        self.read_variants();
+        if self.first_variant_link != old_link {
+            self.request_picture(cx);
+        }
+    }
+
+    /// Reads the form as the figure will read its attributes.
+    fn read_variants(&mut self) {
+        self.variants = Ok(None);
+        self.first_variant_link = None;
+        let parameters =
+            self.variant_form.as_ref().map(VariantForm::parameters).unwrap_or_default();
+        if parameters.is_empty() {
+            return;
+        }
+
+        let options = self.inline_options();
+        self.variants = Variants::parse(parameters, options.at).and_then(|variants| {
+            let scenario = options.variant_scenarios(&variants)?.swap_remove(0);
+            if variants.control().is_some() {
+                let link = RunLink::decode(self.run_link()).map_err(|error| error.0)?;
+                let RunLink { at, lanes, lane_sets, .. } = link;
+                let first = RunLink { at, lanes, lane_sets, ..RunLink::from_scenario(scenario) };
+                self.first_variant_link = Some(first.encode());
+            }
+            Ok(Some(variants))
+        });
     }
 
     /// Returns the id for links. An empty one makes the exercise ask for it.
@@ -467,6 +537,7 @@ impl EmbedDialog {
     /// built-in scenarios together with the gallery, which a build by Trunk lacks.
     fn has_still_on_site(&self) -> bool {
         self.builtin_key.is_some()
+            && self.first_variant_link.is_none()
             && switchyard_browser::query_element("script[data-gallery]").is_some()
     }
 
@@ -481,10 +552,10 @@ impl EmbedDialog {
         let fits_inline =
             || self.svg.as_ref().is_some_and(|svg| svg.len() < INLINE_PICTURE_CHARS_MAX * 3 / 4);
         match self.location {
-            Some(chosen) => chosen,
-            None if self.has_still_on_site() => PictureLocation::Site,
-            None if fits_inline() => PictureLocation::Inline,
-            None => PictureLocation::File,
+            Some(chosen) if self.locations().contains(&chosen) => chosen,
+            _ if self.has_still_on_site() => PictureLocation::Site,
+            _ if fits_inline() => PictureLocation::Inline,
+            _ => PictureLocation::File,
         }
     }
 
@@ -502,7 +573,11 @@ impl EmbedDialog {
         }
     }
 
+    /// Returns the snippet, or nothing while the knob is invalid.
     fn markup(&self, lang: Lang) -> String {
+        if self.variants.is_err() {
+            return String::new();
+        }
         let snippet = Snippet {
             form: self.form,
             options: &self.options(),
@@ -522,7 +597,7 @@ impl EmbedDialog {
         let colour_scheme =
             if self.theme == Some(Theme::Dark) { ColourScheme::Dark } else { ColourScheme::Light };
         let job = WorkerJob::Write(ExportRequest {
-            run_fragment: self.run_link().to_owned(),
+            run_fragment: self.first_variant_link.as_deref().unwrap_or(self.run_link()).to_owned(),
             format: self.layout.figure_kind().key().to_owned(),
             lang: self.lang.unwrap_or(cx.props().ui.lang).tag().to_owned(),
             colour_scheme: colour_scheme.class_name().to_owned(),

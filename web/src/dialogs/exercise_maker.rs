@@ -442,6 +442,7 @@ impl ExerciseMaker {
             speed: None,
             theme: None,
             lang: None,
+            variants: None,
         };
         let title =
             if self.draft.title.is_empty() { &self.draft.run.title } else { &self.draft.title };

@@ -6,7 +6,7 @@ use crate::page::HostMessage;
 use serde_json::Value;
 
 /// Returns the values of `field` in the events that the figure has posted under `name`.
-fn posted<'a>(browser: &'a Browser, name: &str, field: &str) -> Vec<&'a str> {
+pub fn posted<'a>(browser: &'a Browser, name: &str, field: &str) -> Vec<&'a str> {
     let mut values = Vec::new();
     for message in &browser.tab().posts {
         if let HostMessage::Event(fields) = message
@@ -19,7 +19,7 @@ fn posted<'a>(browser: &'a Browser, name: &str, field: &str) -> Vec<&'a str> {
 }
 
 /// Sends a command of the host, and returns the state in the reply.
-fn command(browser: &mut Browser, verb: &str, argument: &str) -> Value {
+pub fn command(browser: &mut Browser, verb: &str, argument: &str) -> Value {
     browser.tabs[0].posts.clear();
     browser.send_from_host(verb, argument);
     let reply = browser.tab().posts.iter().find_map(|message| match message {

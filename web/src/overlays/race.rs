@@ -27,8 +27,20 @@ use switchyard_view::race::{LANES_MAX, LANES_MIN, lane_letter};
 use switchyard_view::text::Text;
 use yew::{Callback, Html, KeyboardEvent, classes, html};
 
+/// The element ID of the race's contents.
+pub const RACE_BODY_ID: &str = "race-body";
+
 /// Renders the race view from `scene`, the page's shared render state.
 pub fn race(scene: &Scene, race: &Race) -> Html {
+    if scene.ui.embed.is_some() {
+        // The author of a figure has chosen its lanes, and the reader only plays them.
+        return html! {
+            <section class="race" id="stage" data-testid="race-view" aria-label={scene.translate(Text::Race)} tabindex="-1">
+                <div class="race-body" id={RACE_BODY_ID}>{ lanes(scene, race) }</div>
+            </section>
+        };
+    }
+
     let body = match race.tab {
         RaceTab::Lanes => lanes(scene, race),
         RaceTab::Sweep => sweep::sweep(scene, race),
@@ -52,7 +64,7 @@ pub fn race(scene: &Scene, race: &Race) -> Html {
                 <button class="plain boxed" data-testid="close-race" onclick={scene.command_callback(Command::Race(RaceRequest::Close))}
                     title={format!("{} (v)", scene.translate(Text::CloseRace))}>{ icon("close") }<span class="word">{ scene.translate(Text::CloseRace) }</span></button>
             </header>
-            <div class="race-body" role="tabpanel" id="race-body" aria-labelledby={format!("race-{}", race.tab.key())}>{ body }</div>
+            <div class="race-body" role="tabpanel" id={RACE_BODY_ID} aria-labelledby={format!("race-{}", race.tab.key())}>{ body }</div>
         </section>
     }
 }
@@ -70,7 +82,7 @@ fn tab_button(scene: &Scene, active_tab: RaceTab, tab: RaceTab) -> Html {
     };
     html! {
         <button key={tab.key()} class={classes!("tab", current.then_some("current"))} role="tab" id={format!("race-{}", tab.key())}
-            data-testid={format!("race-{}", tab.key())} aria-selected={current.to_string()} aria-controls="race-body"
+            data-testid={format!("race-{}", tab.key())} aria-selected={current.to_string()} aria-controls={RACE_BODY_ID}
             tabindex={if current { "0" } else { "-1" }} onclick={scene.command_callback(Command::Race(RaceRequest::ShowTab(tab)))} {onkeydown}>
             { scene.translate(tab.label()) }
         </button>
@@ -113,7 +125,8 @@ fn lanes(scene: &Scene, race: &Race) -> Html {
                 { for (0..race.lane_choices.len()).map(|index| html! {
                     <li key={index} class="racer" data-testid={format!("lane-{index}")} data-lane={index.to_string()}
                         data-current={(scene.ui.picture.lane == index).then_some("")}>
-                        { lane::header(scene, index, &race.lane_choices, is_removable) }
+                        if scene.ui.embed.is_some() { { lane::title(scene, index, &race.lane_choices) } }
+                        else { { lane::header(scene, index, &race.lane_choices, is_removable) } }
                         if let Some(lane_state) = lanes.get(index) {
                             { lane_picture(scene, &frames[index]) }
                             <div class="racer-notes">

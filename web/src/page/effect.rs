@@ -131,6 +131,8 @@ pub enum Timer {
     Toast,
     /// The pause between two slices of a mode's long computation.
     Slice,
+    /// The pause between two slices of the run that gives a figure its numbers.
+    Measurement,
     /// The time within which this worker must report progress.
     Watchdog(WorkerId),
 }

@@ -5,13 +5,16 @@ use super::effect::{Effect, HostMessage};
 use super::mode::Opening;
 use super::{Common, Page};
 use crate::address::encode;
-use crate::state::{Layout, Ui, share};
+use crate::state::race::Race;
+use crate::state::variants::{Numbers, ShownVariants};
+use crate::state::{Banner, Layout, Ui, share};
 use std::rc::Rc;
 use switchyard_api::exercise::{Assignment, Design};
 use switchyard_api::link::RunLink;
-use switchyard_text::{select_language, with_language};
+use switchyard_text::{message, select_language, with_language};
 use switchyard_view::embed::EmbedOptions;
 use switchyard_view::embed::host_messages::{EventFeed, state_json};
+use switchyard_view::embed::unknown::describe_unknown_parameter;
 use switchyard_view::player::Player;
 use switchyard_view::share::ViewRequest;
 use switchyard_view::text::{Lang, Text};
@@ -24,6 +27,8 @@ pub(super) struct Embedding {
     pub(super) options: Option<EmbedOptions>,
     /// The link of the last command `vary`. The button "Reset" returns to it.
     pub(super) variant: Option<String>,
+    /// The index of the variant that the reader has chosen. The button "Reset" keeps it.
+    pub(super) chosen_index: usize,
     pub(super) events: EventFeed,
     /// Whether the event `ready` has been posted. It waits for a story to load, and for a seek.
     pub(super) has_posted_ready: bool,
@@ -79,6 +84,16 @@ impl Common {
     pub fn figure_ui(&mut self, view: &ViewRequest, player: &mut Player) -> Ui {
         let mut ui = share::ui_for(view, player);
         let Some(options) = self.embedding.options.clone() else { return ui };
+        ui.variants = options.variants.clone().map(|variants| ShownVariants {
+            variants: Rc::new(variants),
+            chosen: self.embedding.chosen_index,
+            numbers: Numbers::Pending,
+        });
+        if let Some(race) = &mut ui.race {
+            // A figure has no tabs, and does not download the worker for a sweep.
+            *race = Race::new(std::mem::take(&mut race.lane_choices));
+        }
+
         let Some(Ok(mut exercise)) = options.exercise.as_deref().map(|it| self.parse_exercise(it))
         else {
             return ui;
@@ -181,20 +196,35 @@ impl Common {
         self.embedding.options = Some(options);
         self.show_figure(player, view);
 
-        if let Some(detail) = error {
-            self.post_event(vec![("event", "error".into()), ("message", detail.english().into())]);
-            self.show_error(Text::EmbedFailed, detail.get(self.ui.lang).to_owned());
+        // A misspelt name is the likely cause of any other error, so it comes first.
+        let query = self.address.page.split_once('?').map_or("", |(_, query)| query);
+        let unknown = describe_unknown_parameter(&self.address.fragment, query);
+        let has_failed = error.is_some();
+        let detail = match (unknown, error) {
+            (Some(unknown), Some(error)) => message!("{unknown}; {error}", "{unknown}；{error}"),
+            (Some(detail), None) | (None, Some(detail)) => detail,
+            (None, None) => return,
+        };
+
+        self.post_event(vec![("event", "error".into()), ("message", detail.english().into())]);
+        let detail = detail.get(self.ui.lang).to_owned();
+        if has_failed {
+            self.show_error(Text::EmbedFailed, detail);
+        } else {
+            let title = self.translate(Text::EmbedIgnores).to_owned();
+            self.ui_mut().banner = Some(Banner::notice(title, detail));
         }
     }
 
-    /// Opens the figure's run again, or the variant that the host has asked for last.
+    /// Opens the figure's run again, in the variant that the reader or the host has asked for last.
     pub(super) fn reopen_figure(&mut self) {
         let Some(mut options) = self.embedding.options.clone() else { return };
         if let Some(link) = &self.embedding.variant {
             options.scenario.clone_from(link);
             options.at = None;
+            options.variants = None;
         }
-        if let Ok((player, view)) = options.open() {
+        if let Ok((player, view)) = options.open_variant(self.embedding.chosen_index) {
             self.show_figure(player, view);
         }
     }

@@ -308,6 +308,7 @@ impl Page {
             }
             HostCommand::Reset => {
                 common.embedding.variant = None;
+                common.embedding.chosen_index = 0;
                 self.execute(Command::Reset);
                 let _ = self.common.player.finish_seek();
             }

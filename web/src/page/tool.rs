@@ -1,5 +1,5 @@
-//! The interface of a tool: the race, the presentation or the recorder. Unlike a mode, a tool works
-//! beside whatever fills the page, and lasts as long as the page does.
+//! The interface of a tool: the race, the presentation, the recorder or a figure's variants. Unlike
+//! a mode, a tool works beside whatever fills the page, and lasts as long as the page does.
 //!
 //! What a tool shows is a field of the [`Ui`](crate::state::Ui), which anything may clear or replace.
 //! The tool follows that field and the run, so nothing has to tell it of a change.

@@ -10,7 +10,7 @@ use crate::modes::{beat, brief, builder, cluster, game, jobs, own_raft, script, 
 use crate::page::hand_over::State;
 use crate::page::{
     Answer, Common, Effect, Job, Opener, Page, PresentationTool, Program, RaceTool, RecorderTool,
-    Tool,
+    Tool, VariantTool,
 };
 use crate::state::exercise::ActiveExercise;
 use crate::state::{Command, Scene, Ui, share};
@@ -79,7 +79,12 @@ impl Program for Playground {
     }
 
     fn tools(&self) -> Vec<Box<dyn Tool>> {
-        vec![Box::<RaceTool>::default(), Box::<PresentationTool>::default(), Box::new(RecorderTool)]
+        vec![
+            Box::<RaceTool>::default(),
+            Box::<PresentationTool>::default(),
+            Box::new(RecorderTool),
+            Box::<VariantTool>::default(),
+        ]
     }
 
     fn execute(&self, command: Command, common: &mut Common) {

@@ -12,6 +12,7 @@ use super::present::Presentation;
 use super::race::Race;
 use super::recorder::Recorder;
 use super::selection::{SelectedItem, Selection};
+use super::variants::ShownVariants;
 use serde::{Deserialize, Serialize};
 use std::ops::Range;
 use std::rc::Rc;
@@ -215,6 +216,8 @@ pub struct Ui {
     pub recorder: Option<Rc<Recorder>>,
     /// The race (policy comparison), which is an overlay on the mode.
     pub race: Option<Race>,
+    /// The variants of an embedded figure, if it has any.
+    pub variants: Option<ShownVariants>,
     /// The category of events that the jump actions seek to.
     pub jump_target: EventCategory,
     /// A breakpoint condition that failed to parse, the offending characters, and the error.
@@ -384,11 +387,18 @@ impl Ui {
         self.picture_kind(frame) == PictureKind::System
     }
 
+    /// Returns whether the page is a figure whose author has put a control or a race in the place of
+    /// the picture's knob.
+    pub fn replaces_knob(&self) -> bool {
+        self.variants.as_ref().is_some_and(|shown| shown.variants.control().is_some())
+            || self.embed.is_some_and(|embed| embed.race)
+    }
+
     /// Returns whether the page is an embedded figure of a system, which charts the whole run and
     /// links to the builder.
     pub fn is_system_figure(&self, kind: PictureKind) -> bool {
         kind == PictureKind::System
-            && self.embed.is_some_and(|embed| embed.starts_with_picture)
+            && self.embed.is_some_and(|embed| embed.starts_with_picture && !embed.race)
             && self.exercise.is_none()
             && self.mode.is_plain_run()
     }

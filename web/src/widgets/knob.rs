@@ -15,7 +15,9 @@ use yew::{Html, InputEvent, TargetCast, html};
 pub fn parameter_knob(scene: &Scene) -> Html {
     let frame = &scene.frame;
     // The sandbox changes its policies while it runs, instead of starting again.
-    let has_knob = !frame.is_scheduling_sandbox && !has_manual_policy_change(frame);
+    let has_knob = !frame.is_scheduling_sandbox
+        && !has_manual_policy_change(frame)
+        && !scene.ui.replaces_knob();
     html! { if scene.ui.shows_picture(frame) && has_knob { { control(scene) } } }
 }
 

@@ -22,6 +22,11 @@ impl SettingValues {
         values
     }
 
+    /// Returns the paths and the values, in the order of the paths.
+    pub fn iter(&self) -> impl Iterator<Item = (&str, &str)> {
+        self.0.iter().map(|(path, value)| (path.as_str(), value.as_str()))
+    }
+
     /// Returns a few of the settings, as `path: value`, that tell these from each of `others`. A
     /// setting that is left out has a dash as its value.
     pub fn describe_beside(&self, others: &[&Self]) -> Vec<String> {

@@ -7,6 +7,12 @@
 //! could do anyway, their size is bounded, and they never become markup.
 
 pub mod host_messages;
+pub mod readout;
+pub mod variants;
+pub mod measurement;
+pub(crate) mod opening;
+pub mod proposals;
+pub mod unknown;
 pub mod snippet;
 pub mod offline;
 
@@ -22,13 +28,15 @@ use crate::share::{self, ViewRequest};
 use crate::speed::Speed;
 use crate::text::Lang;
 use crate::theme::Theme;
-use switchyard_api::clock::{Duration, Time};
+use opening::VariantsTable;
+use switchyard_api::clock::Time;
 use switchyard_api::exercise::{Assignment, beat};
 use switchyard_api::link::{self, RunLink};
 use switchyard_api::scenario::Scenario;
 use switchyard_api::subject::PictureKind;
 use switchyard_api::{builtin, hint};
 use switchyard_text::{Message, message, suggestion_suffix};
+use variants::{Variants, parse_time};
 
 /// The maximum length of a parameter's value, in bytes.
 pub const VALUE_BYTES_MAX: usize = 200_000;
@@ -67,6 +75,8 @@ pub struct EmbedOptions {
     pub theme: Option<Theme>,
     /// A language that overrides the reader's preference.
     pub lang: Option<Lang>,
+    /// The settings that the figure replaces, its control and its numbers, if it has any.
+    pub variants: Option<Variants>,
 }
 
 impl EmbedOptions {
@@ -82,15 +92,9 @@ impl EmbedOptions {
             )),
             other => Ok(other),
         };
-        let flag = |key: &str, default: bool| match value(key)?.as_deref() {
+        let flag = |key: &str, default: bool| match value(key)? {
             None => Ok(default),
-            Some("" | "true" | "1" | "yes") => Ok(true),
-            Some("false" | "0" | "no" | "none") => Ok(false),
-            Some(other) => Err(message!(
-                "{key} is {:?}: expected true or false",
-                "{key} 为“{}”：应为 true 或 false",
-                hint::truncate_for_message(other)
-            )),
+            Some(text) => parse_flag(key, &text),
         };
         let one_of = |key: &str, allowed: &[&str]| match value(key)? {
             None => Ok(None),
@@ -116,10 +120,14 @@ impl EmbedOptions {
         let raft = value("raft")?.as_deref().map(parse_raft).transpose()?;
         let scenario = value("scenario")?.unwrap_or_default();
         let story_source = value("story")?;
+        let is_plain_run = exercise.is_none() && raft.is_none() && story_source.is_none();
+        let mut variant_params = Vec::new();
+        for key in variants::PARAMETERS {
+            variant_params.extend(value(key)?.map(|text| (key, text)));
+        }
         if views.overview {
             let has_more = views.headline || views.starts_with_picture || views.panel.is_some();
-            let is_plain_run = exercise.is_none() && raft.is_none() && story_source.is_none();
-            if has_more || !is_plain_run || scenario != OVERVIEW_KEY {
+            if has_more || !is_plain_run || !variant_params.is_empty() || scenario != OVERVIEW_KEY {
                 return Err(message!(
                     "the view overview stands alone, and shows only the scenario {OVERVIEW_KEY}",
                     "overview 视图只能单独使用，且只能显示场景 {OVERVIEW_KEY}"
@@ -129,14 +137,21 @@ impl EmbedOptions {
         // An exercise has its own task and buttons.
         let headline = views.headline && exercise.is_none() && raft.is_none();
 
-        let at = match value("at")? {
-            None => None,
-            Some(text) => {
-                let at = text
-                    .parse::<Duration>()
-                    .map_err(|error| message!("at: {error}", "at：{error}"))?;
-                Some(Time(at.0))
-            }
+        let needs_plain_run = variant_params.first().map(|(key, _)| *key);
+        if let (Some(name), false) =
+            (needs_plain_run.or(views.race.then_some("race")), is_plain_run)
+        {
+            return Err(message!(
+                "{name} works only with a scenario, and not with exercise, story or raft",
+                "{name} 只能用于场景，不能与 exercise、story 或 raft 同用"
+            ));
+        }
+
+        let at = value("at")?.map(|text| parse_time("at", &text)).transpose()?;
+        let variants = if variant_params.is_empty() {
+            None
+        } else {
+            Some((variants_table()?.parse)(variant_params, at)?)
         };
         let theme =
             one_of("theme", &["light", "dark"])?.map(|index| [Theme::Light, Theme::Dark][index]);
@@ -155,6 +170,7 @@ impl EmbedOptions {
             speed: value("speed")?.as_deref().map(parse_speed).transpose()?,
             theme,
             lang,
+            variants,
         })
     }
 
@@ -163,6 +179,7 @@ impl EmbedOptions {
     pub fn params(&self) -> Vec<(&'static str, String)> {
         let stage = match self.layout {
             EmbedLayout { overview: true, .. } => "overview",
+            EmbedLayout { race: true, .. } => "race",
             EmbedLayout { main_only: true, .. } => "main",
             EmbedLayout { starts_with_picture: true, .. } => "subject",
             _ => "stage",
@@ -197,11 +214,13 @@ impl EmbedOptions {
             ("theme", self.theme.map(|theme| theme.key().to_owned())),
             ("language", self.lang.map(|lang| lang.tag().to_owned())),
         ];
-        params.into_iter().filter_map(|(key, value)| Some((key, value?))).collect()
+        let variants = self.variants.iter().flat_map(Variants::parameters).cloned();
+        params.into_iter().filter_map(|(key, value)| Some((key, value?))).chain(variants).collect()
     }
 
     /// Returns the figure's preferred height at `width`, in CSS pixels. On a phone the exercise is
     /// below the figure, and `exercise_height` is its measured height, if it has been rendered.
+    /// The bar of the variants is not included.
     pub fn height(
         &self,
         width: f64,
@@ -210,6 +229,10 @@ impl EmbedOptions {
     ) -> u32 {
         match self.exercise {
             _ if self.story.is_some() => STORY_HEIGHT,
+            // The picture leaves room for the bar, so that both fit on a laptop's screen.
+            None if self.variants.as_ref().is_some_and(Variants::has_bar) => {
+                EmbedLayout { knob: false, ..self.layout }.height(width, topic)
+            }
             None => self.layout.height(width, topic),
             Some(_) if width < PHONE_WIDTH_MAX => {
                 self.layout.height(width, topic)
@@ -235,7 +258,20 @@ impl EmbedOptions {
     /// # Errors
     /// Returns an error if the link, exercise or scenario is invalid.
     pub fn open(&self) -> Result<(Player, ViewRequest), Message> {
-        let (mut player, view_request) = if self.opens_link() {
+        self.open_variant(0)
+    }
+
+    /// Opens the variant at `index` like [`Self::open`], which opens the first.
+    ///
+    /// # Errors
+    /// Returns an error if the link, the exercise, the scenario or any variant is invalid.
+    ///
+    /// # Panics
+    /// Panics if the figure has variants, but none at `index`.
+    pub fn open_variant(&self, index: usize) -> Result<(Player, ViewRequest), Message> {
+        let (mut player, mut view_request) = if let Some(variants) = &self.variants {
+            (variants_table()?.open)(self, variants, index)?
+        } else if self.opens_link() {
             let mut opened = share::open_link(&self.scenario)?;
             if let Some(at) = self.at {
                 opened.player.seek_gradually(at);
@@ -247,8 +283,14 @@ impl EmbedOptions {
         if self.exercise.is_some() {
             player.speed_up_for_exercise();
         }
+        if self.layout.race && view_request.lanes.is_none() {
+            view_request.lanes = Some((variants_table()?.begin_race)(&mut player)?);
+        }
         self.apply_playback(&mut player);
-        Ok((player, ViewRequest { embed: Some(self.layout), ..view_request }))
+
+        let layout =
+            if view_request.lanes.is_some() { self.layout.for_race() } else { self.layout };
+        Ok((player, ViewRequest { embed: Some(layout), ..view_request }))
     }
 
     /// Applies `follow`, `speed` and `autoplay` to `player`.
@@ -275,6 +317,10 @@ impl EmbedOptions {
             assignment.coding().is_some() || assignment.scenario().has_script()
         }) || RunLink::decode(&self.scenario).is_ok_and(|run_link| run_link.has_script())
             || self.scenario().is_ok_and(|scenario| scenario.has_script())
+            || self.variants.as_ref().is_some_and(|variants| {
+                self.variant_scenarios(variants)
+                    .is_ok_and(|all| all.iter().any(Scenario::has_script))
+            })
     }
 
     /// Returns whether the run is that of a link. An exercise accepts only a link to its own
@@ -314,20 +360,21 @@ impl EmbedOptions {
             }
             return Ok(player);
         }
-        let mut player = Player::new(scenario).map_err(Message::verbatim)?;
-        // Seeking includes the events at the opening time, so a paused figure is not empty.
-        player.seek_within(player.target_time(), &mut Budget::slice());
-        Ok(player)
+        open_at_start(scenario)
+    }
+
+    /// Returns the key or the text of the scenario.
+    fn scenario_text(&self) -> &str {
+        match self.scenario.trim() {
+            "" if self.story.is_some() => Program::current().scenario_before_story,
+            "" => builtin::TITLES[0].0,
+            text => text,
+        }
     }
 
     fn scenario(&self) -> Result<Scenario, Message> {
         let program = Program::current();
-        let text = self.scenario.trim();
-        let key = match text {
-            "" if self.story.is_some() => program.scenario_before_story,
-            "" => builtin::TITLES[0].0,
-            _ => text,
-        };
+        let key = self.scenario_text();
         let is_key = key.bytes().all(|byte| byte.is_ascii_alphanumeric() || byte == b'-');
         if is_key || !program.checks_scenarios {
             let keys: Vec<_> = builtin::TITLES.iter().map(|(key, _)| *key).collect();
@@ -340,7 +387,36 @@ impl EmbedOptions {
                 )
             });
         }
-        Scenario::parse(text).map_err(Message::from_error)
+        Scenario::parse(key).map_err(Message::from_error)
+    }
+}
+
+/// Opens `scenario` at its start.
+fn open_at_start(scenario: Scenario) -> Result<Player, Message> {
+    let mut player = Player::new(scenario).map_err(Message::verbatim)?;
+    // Seeking includes the events at the opening time, so a paused figure is not empty.
+    player.seek_within(player.target_time(), &mut Budget::slice());
+    Ok(player)
+}
+
+/// Returns the entry points of variants and races. The small program lacks them, and leaves such a
+/// figure to the playground.
+fn variants_table() -> Result<&'static VariantsTable, Message> {
+    Program::current()
+        .variants
+        .ok_or_else(|| message!("this figure needs the playground", "此图需要演练场"))
+}
+
+/// Parses the `text` of the parameter `key`, which turns something on or off.
+fn parse_flag(key: &str, text: &str) -> Result<bool, Message> {
+    match text {
+        "" | "true" | "1" | "yes" => Ok(true),
+        "false" | "0" | "no" | "none" => Ok(false),
+        _ => Err(message!(
+            "{key} is {:?}: expected true or false",
+            "{key} 为“{}”：应为 true 或 false",
+            hint::truncate_for_message(text)
+        )),
     }
 }
 
@@ -371,8 +447,12 @@ fn parse_speed(text: &str) -> Result<Speed, Message> {
 }
 
 /// Parses the `views` parameter. The stage shows the whole cluster, the scenario's topic-specific
-/// picture (`subject`), or only that picture's main part (`main`).
+/// picture (`subject`), only that picture's main part (`main`), or the lanes of a race (`race`).
 fn parse_views(views: &str) -> Result<EmbedLayout, Message> {
+    if views.trim() == "race" {
+        return Ok(EmbedLayout::WHOLE_CLUSTER.for_race());
+    }
+
     let mut layout = EmbedLayout { stage: false, ..EmbedLayout::WHOLE_CLUSTER };
     for view in views.split([',', ' ']).filter(|view| !view.is_empty()) {
         match Tab::from_key(view) {
@@ -389,6 +469,9 @@ fn parse_views(views: &str) -> Result<EmbedLayout, Message> {
                 layout.stage = true;
                 layout.overview = true;
             }
+            None if view == "race" => {
+                return Err(message!("the view race stands alone", "race 视图只能单独使用"));
+            }
             None if view == "headline" => layout.headline = true,
             None if view == "subject" || view == "main" => {
                 layout.stage = true;
@@ -398,8 +481,8 @@ fn parse_views(views: &str) -> Result<EmbedLayout, Message> {
             None => {
                 let tabs = Tab::ALL.map(Tab::key).join(", ");
                 return Err(message!(
-                    "views names {:?}: expected subject, main, stage, headline, {tabs}",
-                    "views 中有“{}”：应为 subject、main、stage、headline、{tabs}",
+                    "views names {:?}: expected subject, main, stage, race, headline, {tabs}",
+                    "views 中有“{}”：应为 subject、main、stage、race、headline、{tabs}",
                     hint::truncate_for_message(view)
                 ));
             }
@@ -421,6 +504,7 @@ fn parse_views(views: &str) -> Result<EmbedLayout, Message> {
 mod tests {
     use super::*;
     use crate::still::FigureKind;
+    use switchyard_api::clock::Duration;
 
     fn read(pairs: &[(&str, &str)]) -> Result<EmbedOptions, Message> {
         EmbedOptions::read(|key| {
@@ -579,7 +663,7 @@ mod tests {
         let error_for = |pairs: &[(&str, &str)]| error_of(pairs).to_string();
         assert_eq!(
             error_for(&[("views", "stage,stag")]),
-            "views names \"stag\": expected subject, main, stage, headline, resilience, services, graph, log, terms, lanes, queues, gantt, metrics, events"
+            "views names \"stag\": expected subject, main, stage, race, headline, resilience, services, graph, log, terms, lanes, queues, gantt, metrics, events"
         );
         assert_eq!(error_for(&[("views", "gantt,log")]), "views has more than one panel: log");
         assert_eq!(

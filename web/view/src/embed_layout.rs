@@ -12,6 +12,8 @@ pub const FOOTER_HEIGHT: u32 = row_heights("--footer-row: ")[0];
 const HEADLINE_PICTURE_HEIGHT: u32 = 444;
 /// The height of the overview's picture, in CSS pixels.
 pub const OVERVIEW_PICTURE_HEIGHT: u32 = 322;
+/// The usual height of two lanes with their table, in CSS pixels. A running figure measures it.
+const RACE_HEIGHT: u32 = 620;
 /// The width below which a figure has the layout for phones, in CSS pixels.
 pub const PHONE_WIDTH_MAX: f64 = 640.0;
 
@@ -37,6 +39,8 @@ pub struct EmbedLayout {
     pub main_only: bool,
     /// Whether the figure is the overview of a cluster, which has its own sentence and buttons.
     pub overview: bool,
+    /// Whether the lanes of a race take the place of the stage.
+    pub race: bool,
     /// The panel below the stage, if any.
     pub panel: Option<Tab>,
     /// Whether the playback controls are shown.
@@ -59,6 +63,7 @@ impl EmbedLayout {
         starts_with_picture: false,
         main_only: false,
         overview: false,
+        race: false,
         panel: None,
         controls: true,
         knob: true,
@@ -66,12 +71,28 @@ impl EmbedLayout {
         follows: false,
     };
 
+    /// Returns this layout with the lanes of a race in the place of its views.
+    #[must_use]
+    pub fn for_race(self) -> Self {
+        let Self { controls, knob, hidden, follows, .. } = self;
+        Self {
+            race: true,
+            starts_with_picture: true,
+            controls,
+            knob,
+            hidden,
+            follows,
+            ..Self::WHOLE_CLUSTER
+        }
+    }
+
     /// Returns the value of the `data-embed` attribute: the names of the visible parts, separated
     /// by spaces.
     pub fn embed_attribute(self) -> String {
         let parts = [
             ("headline", self.headline),
             ("overview", self.overview),
+            ("race", self.race),
             ("stage", self.stage),
             ("panel", self.panel.is_some()),
             ("controls", self.controls),
@@ -129,6 +150,7 @@ impl EmbedLayout {
         let shows_cluster = !self.starts_with_picture || topic == Some(PictureKind::Cluster);
         match width {
             _ if !self.stage => 0,
+            _ if self.race => RACE_HEIGHT,
             // On a phone the tiers of a system stand below each other.
             ..PHONE_WIDTH_MAX if self.main_only && topic == Some(PictureKind::System) => {
                 DEFAULT_MAIN_HEIGHT

@@ -13,6 +13,7 @@
 
 use crate::effective;
 use crate::embed::EmbedOptions;
+use crate::embed::opening::{VARIANTS, VariantsTable};
 use crate::frame::Frame;
 use crate::library::OPENING_KEY;
 use crate::pictures::{self, Picture};
@@ -41,6 +42,8 @@ pub struct Program {
     pub(crate) recordings: Option<&'static RecordingTable>,
     /// Finds the settings that have no effect.
     pub(crate) notes: Option<&'static NotesTable>,
+    /// Reads and opens the variants of a figure, and the race that its scenario declares.
+    pub(crate) variants: Option<&'static VariantsTable>,
     /// Begins the race of a link. A program that lacks this cannot decode such a link either.
     pub(crate) open_race: Option<fn(&mut Player, LinkedRace) -> Result<Vec<LaneChoice>, Message>>,
     /// Turns an input into a change of the sources' own policies.
@@ -69,6 +72,7 @@ static PLAYGROUND: Program = Program {
     checks_scenarios: true,
     recordings: Some(&RECORDINGS),
     notes: Some(&NOTES),
+    variants: Some(&VARIANTS),
     open_race: Some(share::open_race),
     override_sources: Some(effective::override_sources),
     describe_incident: Some(incident::describe_incident),
@@ -81,6 +85,7 @@ static SMALL: Program = Program {
     checks_scenarios: false,
     recordings: None,
     notes: None,
+    variants: None,
     open_race: None,
     override_sources: None,
     describe_incident: None,

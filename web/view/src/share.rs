@@ -66,8 +66,13 @@ pub struct ViewRequest {
 impl ViewRequest {
     /// Returns whether the request has nothing but a speed and stop conditions.
     pub fn is_about_playback_only(&self) -> bool {
-        self.params.keys().all(|key| key == SPEED_PARAM || key.starts_with(STOP))
+        self.params.keys().all(|key| is_playback_param(key))
     }
+}
+
+/// Returns whether `key` names a link's speed or one of its stop conditions.
+pub(crate) fn is_playback_param(key: &str) -> bool {
+    key == SPEED_PARAM || key.starts_with(STOP)
 }
 
 /// Opens the run that a URL fragment describes, with its policy race, stop conditions and speed.
@@ -75,7 +80,11 @@ impl ViewRequest {
 /// # Errors
 /// Returns an error message if the link, its scenario or its race is invalid.
 pub fn open_link(fragment: &str) -> Result<OpenedLink, Message> {
-    let mut run_link = RunLink::decode(fragment).map_err(|error| error.0)?;
+    open_run_link(RunLink::decode(fragment).map_err(|error| error.0)?)
+}
+
+/// Opens a decoded link like [`open_link`].
+pub(crate) fn open_run_link(mut run_link: RunLink) -> Result<OpenedLink, Message> {
     let link = &mut run_link;
     let params = std::mem::take(&mut link.view);
     let race = LinkedRace {

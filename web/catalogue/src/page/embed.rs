@@ -4,6 +4,11 @@
 texts! {
     // A figure in another page.
     EmbedFailed: "This figure cannot be shown with these settings.", "此图无法按页面的要求显示。";
+    EmbedIgnores: "This figure ignores one of its attributes.", "此图忽略了一个属性。";
+    // The control that chooses among a figure's variants.
+    VariantTry: "Try", "试一试";
+    VariantStep: "Step", "步骤";
+    VariantNextStep: "Next step", "下一步";
     Reset: "Reset", "重置";
     OpenInSwitchyard: "Open in Switchyard", "在 Switchyard 中打开";
     EmbedGuide: "How to embed it", "怎样把它放进页面";
@@ -52,6 +57,11 @@ texts! {
     EmbedDialogNoPanel: "none", "无";
     // The stage is the main, animated view of a run.
     EmbedDialogStage: "Main view", "主视图";
+    EmbedDialogKnob: "Setting that readers vary", "让读者调节的设置";
+    EmbedDialogValues: "Its values, with | between them", "可选的值，用 | 分隔";
+    EmbedDialogLabel: "Name of the control", "控件的名称";
+    EmbedDialogSlider: "As a slider", "用滑块";
+    EmbedDialogShow: "Number to show", "显示的数字";
     EmbedDialogFrom: "Begins", "起点";
     EmbedDialogNow: "at this moment, {0}", "当前时刻，{0}";
     EmbedDialogStart: "at the start of the run", "运行开始处";

@@ -9,12 +9,12 @@
 mod chart;
 
 use super::element::Element;
-use super::figure::{PHONE_WIDTH, WIDE_WIDTH, responsive_images, split_list, wrap_in_figure};
-use super::marker::parse_overrides;
+use super::figure::{PHONE_WIDTH, WIDE_WIDTH, responsive_images, wrap_in_figure};
 use super::run_cache::{RunCache, RunSpec, parse_time};
 use anyhow::{Context as _, Result, anyhow, ensure};
 use chart::{Axis, Chart, Series};
 use exmex::Express as _;
+use switchyard_view::embed::variants::{parse_overrides, split_list};
 use switchyard_view::text::Lang;
 
 /// The name of the element.

@@ -6,36 +6,27 @@
 //! one still per value, selected by radio buttons. This works without JavaScript; with it, the
 //! element becomes interactive. Every still links to the same run and time in the playground.
 //!
-//! `show` lists metrics, measured at the end of the run or at the time after an `@`, and `labels`
-//! gives their labels. `names` overrides the display names of the values. `from` makes the
-//! interactive figure play from that time to the still's. `slider` makes the page's script show the
-//! values as a slider. `steps` and `says` make the buttons select times in a single run, each with
-//! a caption. `parts` lists what the picture shows, and `follow` makes it follow the scenario's
-//! commands.
+//! The variants and their numbers are those of any embedded figure; see
+//! [`switchyard_view::embed::variants`]. This file prepares them, so that a lesson can be read
+//! without the simulator.
 
 use super::element::{Element, escape_xml};
 use super::funnel;
-use super::labels::{UiText, setting_value_label};
-use super::marker::{format_value, parse_overrides};
+use super::labels::UiText;
 use super::run_cache::{RunCache, RunSpec, parse_time};
 use anyhow::{Context as _, Result, anyhow, ensure};
 use switchyard_api::clock::Time;
-use switchyard_api::link;
 use switchyard_api::session::Session;
+use switchyard_view::embed::variants::{PARAMETERS, Variant, Variants};
 use switchyard_view::numbers::format_time;
 use switchyard_view::pictures::Parts;
 use switchyard_view::player::Player;
-use switchyard_view::share::run_until_params;
-use switchyard_view::speed::Speed;
 use switchyard_view::still::{FigureKind, FigureOptions, draw};
-use switchyard_view::text::Lang;
+use switchyard_view::text::{Lang, Text};
 use switchyard_view::wording;
 
-/// The attributes that a figure accepts.
-const ATTRIBUTES: [&str; 17] = [
-    "scenario", "from", "slider", "at", "views", "set", "knob", "values", "names", "label", "show",
-    "labels", "width", "steps", "says", "parts", "follow",
-];
+/// The attributes that a figure accepts beside those of its variants.
+const ATTRIBUTES: [&str; 6] = ["scenario", "at", "views", "width", "parts", "follow"];
 /// Maximum number of values of a knob, limited by the variants that the style sheet can switch
 /// between.
 pub const VARIANTS_MAX: usize = 6;
@@ -46,9 +37,6 @@ const TRANSCRIPT_EVENTS: usize = 6;
 pub const WIDE_WIDTH: u32 = 800;
 /// Width of stills for phones. A chart that cannot be so narrow is drawn at its minimum width.
 pub const PHONE_WIDTH: u32 = 380;
-/// Minimum wall-clock duration of playback from a figure's `from` time, in microseconds, as far as
-/// the slowest speed allows.
-const PLAYBACK_US: u64 = 12_000_000;
 
 /// Renders each of `views` at time `at`, once at `wide_width` pixels and once for narrow screens.
 /// The pictures show only the listed `parts`, if any. Each image contains its own text description.
@@ -119,13 +107,10 @@ pub(super) fn interactive_view_names(views: &str) -> String {
 /// # Errors
 /// Returns an error if an attribute is invalid or a run fails.
 pub fn html(element: &Element<'_>, figure_id: &str, runs: &RunCache, lang: Lang) -> Result<String> {
-    element.check_attributes(&ATTRIBUTES)?;
-    let variants = if element.attribute("steps").is_empty() {
-        knob_variants(element, lang)?
-    } else {
-        step_variants(element)?
-    };
+    let parsed = variants(element)?;
+    let variants = parsed.list();
     ensure!(variants.len() <= VARIANTS_MAX, "a figure has at most {VARIANTS_MAX} values or steps");
+    let names = parsed.names(lang);
 
     let mut choices = String::new();
     let mut first_address = None;
@@ -135,16 +120,15 @@ pub fn html(element: &Element<'_>, figure_id: &str, runs: &RunCache, lang: Lang)
     for (number, variant) in variants.iter().enumerate() {
         let (address, picture) = render_variant(element, variant, runs, lang)?;
         if variants.len() > 1 {
-            choices += &variant_radio_button(figure_id, number, &variant.name);
+            choices += &variant_radio_button(figure_id, number, &names[number]);
         }
-        if !variant.caption.is_empty() {
-            sentences += &format!(
-                "<div class=\"variant v{number}\"><p class=\"said\">{}</p></div>",
-                variant.caption
-            );
+        if let Some(sentence) = &variant.sentence {
+            let sentence = escape_xml(sentence);
+            sentences +=
+                &format!("<div class=\"variant v{number}\"><p class=\"said\">{sentence}</p></div>");
         }
         let open = UiText::OpenInPlayground.translate(lang);
-        let measured = metrics_html(element, &variant.run, runs, lang)?;
+        let measured = readouts_html(element, &parsed, variant, runs, lang)?;
         pictures += &format!("<div class=\"variant v{number}\">{picture}</div>");
         notes += &format!(
             "<div class=\"variant v{number}\">{measured}<p class=\"open\"><a href=\"{address}\">{open}</a></p></div>"
@@ -171,69 +155,30 @@ pub fn html(element: &Element<'_>, figure_id: &str, runs: &RunCache, lang: Lang)
     Ok(wrap_in_figure(element, &choices, &(sentences + &figure + &notes), lang))
 }
 
-/// The run and time that one radio button of a figure selects.
-struct Variant<'a> {
-    name: String,
-    run: RunSpec,
-    at: Time,
-    /// The caption of a step. Empty for a knob's value.
-    caption: &'a str,
-}
+/// Returns the variants that the attributes of a figure describe.
+///
+/// # Errors
+/// Returns an error if an attribute is unknown or invalid.
+pub fn variants(element: &Element<'_>) -> Result<Variants> {
+    element.check_attributes(&[&ATTRIBUTES[..], &PARAMETERS].concat())?;
+    let at = match element.attribute("at") {
+        "" => None,
+        at => Some(parse_time(at)?),
+    };
 
-fn run_of(element: &Element<'_>) -> Result<RunSpec> {
-    Ok(RunSpec {
-        scenario: element.attribute("scenario").to_owned(),
-        overrides: parse_overrides(element.attribute("set"))?,
-        at: None,
-    })
-}
-
-/// Returns a variant for each value of the knob, or a single variant if there is no knob.
-fn knob_variants<'a>(element: &Element<'a>, lang: Lang) -> Result<Vec<Variant<'a>>> {
-    let run = run_of(element)?;
-    let at = parse_time(element.attribute("at"))?;
-    let knob = element.attribute("knob");
-    let [values, names] =
-        ["values", "names"].map(|list| split_list(element.attribute(list)).collect::<Vec<_>>());
-    ensure!(
-        knob.is_empty() == values.is_empty() && values.len() != 1,
-        "a knob has 2 values or more"
-    );
-    ensure!(names.is_empty() || names.len() == values.len(), "as many names as values");
-    if values.is_empty() {
-        return Ok(vec![Variant { name: String::new(), run, at, caption: "" }]);
+    let mut parameters = Vec::new();
+    for name in PARAMETERS {
+        if !element.attribute(name).is_empty() {
+            parameters.push((name, element.attribute(name).to_owned()));
+        }
     }
-    let variant = |(number, value): (usize, &&str)| {
-        let mut run = run.clone();
-        run.overrides.push((knob.to_owned(), (*value).to_owned()));
-        let name = names
-            .get(number)
-            .map_or_else(|| setting_value_label(knob, value, lang), |name| (*name).to_owned());
-        Variant { name, run, at, caption: "" }
-    };
-    Ok(values.iter().enumerate().map(variant).collect())
+    Ok(Variants::parse(parameters, at)?)
 }
 
-/// Returns a variant for each time in the `steps` attribute.
-fn step_variants<'a>(element: &Element<'a>) -> Result<Vec<Variant<'a>>> {
-    element.check_attributes(&[
-        "scenario", "set", "views", "width", "steps", "says", "parts", "follow",
-    ])?;
-    let times: Vec<_> =
-        split_list(element.attribute("steps")).map(parse_time).collect::<Result<_>>()?;
-    let run = run_of(element)?;
-    let captions: Vec<_> = split_list(element.attribute("says")).collect();
-    ensure!(
-        times.len() == captions.len() && times.is_sorted(),
-        "steps in their order, each with a sentence"
-    );
-    let step = |(number, (at, caption)): (usize, _)| Variant {
-        name: (number + 1).to_string(),
-        run: run.clone(),
-        at,
-        caption,
-    };
-    Ok(times.into_iter().zip(captions).enumerate().map(step).collect())
+/// Returns the run of `variant`, up to the time `at` or to its end.
+fn run_of(element: &Element<'_>, variant: &Variant, at: Option<Time>) -> RunSpec {
+    let scenario = element.attribute("scenario").to_owned();
+    RunSpec { scenario, overrides: variant.overrides.clone(), at }
 }
 
 /// Returns one radio button of the figure `figure_id`.
@@ -253,9 +198,9 @@ pub(super) fn wrap_in_figure(
     lang: Lang,
 ) -> String {
     let default_label =
-        if element.attribute("says").is_empty() { UiText::ParameterLegend } else { UiText::Step };
+        if element.attribute("says").is_empty() { Text::VariantTry } else { Text::VariantStep };
     let label = if element.attribute("label").is_empty() {
-        default_label.translate(lang)
+        lang.translate(default_label)
     } else {
         element.attribute("label")
     };
@@ -283,19 +228,19 @@ pub(super) fn wrap_in_figure(
 /// Returns a variant's playground URL, and its stills followed by their transcript.
 fn render_variant(
     element: &Element<'_>,
-    variant: &Variant<'_>,
+    variant: &Variant,
     runs: &RunCache,
     lang: Lang,
 ) -> Result<(String, String)> {
-    let at = variant.at;
-    let mut session =
-        Session::new(runs.scenario(&variant.run)?).context("the figure's scenario")?;
-    let playback_url = match element.attribute("from") {
-        "" => None,
-        from => Some(playback_address(&mut session, parse_time(from)?, at)?),
-    };
+    let at = variant.at.context("a figure needs `at` or `steps` for its stills")?;
+    let scenario = runs.scenario(&run_of(element, variant, None))?;
+    let mut link = variant.link(scenario.clone());
+    let mut session = Session::new(scenario).context("the figure's scenario")?;
+    session.seek(link.at);
+    link.fingerprint = Some(session.fingerprint().value());
+    let address = format!("{PLAYGROUND_URL}#{}", link.encode());
+
     session.seek(at);
-    let address = playback_url.unwrap_or_else(|| playground_url_at(&session, at));
     let wide_width = match element.attribute("width") {
         "" => WIDE_WIDTH,
         width => width.parse().with_context(|| format!("width=\"{width}\""))?,
@@ -311,26 +256,6 @@ fn render_variant(
 
 /// The playground's URL. `[[root]]` is later replaced by the relative path of the site root.
 pub const PLAYGROUND_URL: &str = "[[root]]play/";
-
-/// Returns the playground URL of `session` at time `at`.
-pub fn playground_url_at(session: &Session, at: Time) -> String {
-    format!(
-        "{PLAYGROUND_URL}#{}",
-        link::RunLink::from_branch(session, at, Some(session.fingerprint().value())).encode()
-    )
-}
-
-/// Returns a playground URL that starts at `from` and plays to `at` at a watchable speed.
-fn playback_address(session: &mut Session, from: Time, at: Time) -> Result<String> {
-    ensure!(from < at, "a figure plays from a moment before that of its still");
-    session.seek(from);
-    let mut run_link = link::RunLink::from_session(session);
-    run_link.view = run_until_params(
-        &format!("time >= {at}"),
-        Speed::for_playback_time(at.since(from), PLAYBACK_US),
-    );
-    Ok(format!("{PLAYGROUND_URL}#{}", run_link.encode()))
-}
 
 /// Returns an HTML list of the last events before the player's current position.
 fn transcript(player: &mut Player, lang: Lang) -> String {
@@ -355,32 +280,20 @@ fn transcript(player: &mut Player, lang: Lang) -> String {
     )
 }
 
-/// Returns the metrics named in the `show` attribute as an HTML description list.
-fn metrics_html(
+/// Returns the readouts of `variant` as an HTML description list.
+fn readouts_html(
     element: &Element<'_>,
-    run: &RunSpec,
+    variants: &Variants,
+    variant: &Variant,
     runs: &RunCache,
     lang: Lang,
 ) -> Result<String> {
-    let metrics: Vec<_> = split_list(element.attribute("show")).collect();
-    let labels: Vec<_> = split_list(element.attribute("labels")).collect();
-    ensure!(metrics.len() == labels.len(), "as many labels as figures that are shown");
     let mut rows = String::new();
-    for (metric, label) in metrics.iter().zip(labels) {
-        let (name, format) = metric
-            .rsplit_once(' ')
-            .with_context(|| format!("expected FIGURE FORMAT, not {metric:?}"))?;
-        let (name, at) = match name.rsplit_once('@') {
-            Some((name, at)) => (name, Some(parse_time(at)?)),
-            None => (name, None),
-        };
-        let value = format_value(runs.metric(&RunSpec { at, ..run.clone() }, name)?, format, lang)?;
-        rows += &format!("<div><dt>{}</dt><dd>{value}</dd></div>", escape_xml(label));
+    for readout in variants.shown_readouts() {
+        let run = run_of(element, variant, variant.time_of(readout));
+        let value = readout.format(Some(runs.metric(&run, readout.metric())?), lang);
+        rows +=
+            &format!("<div><dt>{}</dt><dd>{value}</dd></div>", escape_xml(&readout.label(lang)));
     }
     Ok(if rows.is_empty() { rows } else { format!("<dl class=\"measured\">{rows}</dl>") })
-}
-
-/// Splits a `|`-separated attribute value into its trimmed, non-empty parts.
-pub(super) fn split_list(text: &str) -> impl Iterator<Item = &str> {
-    text.split('|').map(str::trim).filter(|part| !part.is_empty())
 }

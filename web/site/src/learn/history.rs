@@ -15,11 +15,12 @@ pub mod prediction;
 pub mod puzzle;
 
 use super::element::{Element, escape_xml};
-use super::figure::{VARIANTS_MAX, WIDE_WIDTH, split_list, variant_radio_button, wrap_in_figure};
+use super::figure::{VARIANTS_MAX, WIDE_WIDTH, variant_radio_button, wrap_in_figure};
 use super::labels::UiText;
 use anyhow::{Context as _, Result, ensure};
 use case::{CaseSpec, CheckedCase};
-use switchyard_view::text::Lang;
+use switchyard_view::embed::variants::split_list;
+use switchyard_view::text::{Lang, Text};
 
 /// The name of the element.
 pub const TAG_NAME: &str = "history-figure";
@@ -51,7 +52,7 @@ pub fn html(element: &Element<'_>, figure_id: &str, lang: Lang) -> Result<String
         "" => String::new(),
         _ => format!(
             " data-step=\"{}\" data-play=\"{}\" data-pause=\"{}\"",
-            UiText::Step.translate(lang),
+            lang.translate(Text::VariantStep),
             lang.pick("Play", "播放"),
             lang.pick("Pause", "暂停")
         ),

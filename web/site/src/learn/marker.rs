@@ -15,8 +15,9 @@
 //! count), `x` (a factor) and `.1` to `.3` (decimal places).
 
 use super::run_cache::{RunCache, RunSpec, parse_time};
-use anyhow::{Context as _, Result, anyhow, bail, ensure};
-use switchyard_view::numbers::{format_decimal, format_percent, format_seconds, format_trimmed};
+use anyhow::{Context as _, Result, anyhow, ensure};
+use switchyard_view::embed::readout::NumberFormat;
+use switchyard_view::embed::variants::parse_overrides;
 use switchyard_view::text::Lang;
 
 /// Returns `text` with every marker expanded. The caller must mask any code samples first.
@@ -200,60 +201,12 @@ pub fn parse_run(text: &str) -> Result<RunSpec> {
     Ok(RunSpec { scenario: scenario.trim().to_owned(), overrides: parse_overrides(overrides)?, at })
 }
 
-/// Parses overrides such as `policies.queue=sjf; until=20s`.
-///
-/// # Errors
-/// Returns an error if an override has no `=`.
-pub fn parse_overrides(text: &str) -> Result<Vec<(String, String)>> {
-    let parts = text.split(';').map(str::trim).filter(|part| !part.is_empty());
-    let pair = |part: &str| {
-        let (path, value) =
-            part.split_once('=').ok_or_else(|| anyhow!("expected path=value, not {part:?}"))?;
-        Ok((path.trim().to_owned(), value.trim().to_owned()))
-    };
-    parts.map(pair).collect()
-}
-
 /// Formats `value` for prose, using one of the marker formats.
 ///
 /// # Errors
 /// Returns an error if `format` is unknown.
 pub fn format_value(value: f64, format: &str, lang: Lang) -> Result<String> {
-    let non_breaking = |text: String| text.replace(' ', "\u{a0}");
-    let per_cent = lang.pick("\u{a0}%", "%");
-    Ok(match format {
-        "s" if lang == Lang::Zh => {
-            let units = [
-                (" s", " 秒"),
-                (" min", " 分"),
-                (" ms", " 毫秒"),
-                (" µs", " 微秒"),
-                (" h", " 小时"),
-            ];
-            non_breaking(units.iter().fold(format_duration(value), |text, (english, chinese)| {
-                text.replace(english, chinese)
-            }))
-        }
-        "s" => non_breaking(format_duration(value)),
-        "n" => format_decimal(value, 0),
-        "%" => format_percent(value) + per_cent,
-        ".1%" => format_decimal(value * 100.0, 1) + per_cent,
-        "x" => format_trimmed(value, 1),
-        ".1" => format_decimal(value, 1),
-        ".2" => format_decimal(value, 2),
-        ".3" => format_decimal(value, 3),
-        _ => bail!("there is no format {format:?}: expected s, n, %, .1%, x, .1, .2 or .3"),
-    })
-}
-
-/// Formats a duration given in seconds. As in the pictures, a duration below 1,000 s is never
-/// converted to minutes, so that values are easy to compare.
-fn format_duration(value: f64) -> String {
-    if (60.0..1_000.0).contains(&value) {
-        format!("{} s", format_decimal(value, 0))
-    } else {
-        format_seconds(value)
-    }
+    Ok(NumberFormat::parse(format)?.apply(value, lang))
 }
 
 #[cfg(test)]

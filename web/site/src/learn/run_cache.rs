@@ -8,9 +8,10 @@ use std::path::PathBuf;
 use switchyard_api::builtin;
 use switchyard_api::clock::{Duration, Time};
 use switchyard_api::expect::{self, ExpectationResult};
-use switchyard_api::predicate::{ExpectationTarget, Predicate};
+use switchyard_api::predicate::Predicate;
 use switchyard_api::scenario::Scenario;
 use switchyard_api::world::World;
+use switchyard_view::embed::readout::metric_value;
 
 /// A scenario, its overrides and the time up to which it is run.
 #[derive(Clone, Debug, Default, PartialEq, Eq, PartialOrd, Ord)]
@@ -106,12 +107,7 @@ impl RunCache {
     /// # Errors
     /// Returns an error if the scenario cannot be run or has no such metric.
     pub fn metric(&self, run: &RunSpec, name: &str) -> Result<f64> {
-        let value = self.with_world(run, |world| {
-            let named = expect::metric_value(&world.view(), name);
-            named.or_else(|| ExpectationTarget::parse(name).ok()?.value(world))
-        })?;
-        value
-            .filter(|value| value.is_finite())
+        self.with_world(run, |world| metric_value(world, name))?
             .ok_or_else(|| anyhow!("{}: there is no figure {name:?}", run.scenario))
     }
 

@@ -5,7 +5,6 @@ use crate::book::read_chapters;
 use crate::learn;
 use crate::learn::chapter::FIGURE_TAG;
 use crate::learn::element::{replace_blocks, replace_elements};
-use crate::learn::marker::parse_overrides;
 use crate::learn::question::Question;
 use crate::learn::run_cache::{RunCache, RunSpec};
 use anyhow::Result;
@@ -13,6 +12,7 @@ use mdbook_driver::book::Chapter;
 use std::collections::{BTreeMap, BTreeSet};
 use switchyard_api::builtin::shown::PolicySlot as _;
 use switchyard_api::consensus::Consensus;
+use switchyard_view::embed::variants::parse_overrides;
 use switchyard_view::text::Lang;
 
 /// The information about a lesson that the policy reference needs.

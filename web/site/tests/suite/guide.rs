@@ -10,6 +10,8 @@ use switchyard_books::learn::lint::unmarked_number;
 use switchyard_books::learn::marker;
 use switchyard_books::{LANGUAGES, guide, reference, static_folder};
 use switchyard_view::embed::host_messages::parse_command;
+use switchyard_view::embed::unknown::describe_unknown_parameter;
+use switchyard_view::embed::{measurement, variants};
 use switchyard_view::panel::Tab;
 use switchyard_view::text::Lang;
 
@@ -76,9 +78,9 @@ fn figure_element_api() -> [BTreeSet<String>; 3] {
 #[test]
 fn guide_tables_match_the_element_api() {
     let [attributes, methods, events] = figure_element_api();
-    assert!(attributes.len() == 17, "{attributes:?} {methods:?} {events:?}");
+    assert!(attributes.len() == 28, "{attributes:?} {methods:?} {events:?}");
     assert!(methods.len() == 8, "{attributes:?} {methods:?} {events:?}");
-    assert!(events.len() == 4, "{attributes:?} {methods:?} {events:?}");
+    assert!(events.len() == 5, "{attributes:?} {methods:?} {events:?}");
     for (_, folder) in LANGUAGES {
         let text = chapter(folder, "figure");
         let tables: BTreeSet<_> = first_column_code(&text)
@@ -99,10 +101,14 @@ fn every_iframe_parameter_is_documented() {
     let parameters: BTreeSet<_> = ["value(\"", "flag(\"", "one_of(\""]
         .into_iter()
         .flat_map(|call| strings_after(parser_source, call))
+        .chain(variants::PARAMETERS)
         .collect();
-    assert_eq!(parameters.len(), 14, "{parameters:?}");
+    assert_eq!(parameters.len(), 26, "{parameters:?}");
+    for name in &parameters {
+        assert_eq!(describe_unknown_parameter(name, ""), None);
+    }
     for (_, folder) in LANGUAGES {
-        let text = chapter(folder, "figure");
+        let text = chapter(folder, "frame");
         let (_, frame) = text.split_once("`embed/`").expect("the frame's page");
         let (sentence, _) = frame.split_once("\n\n").expect("a paragraph");
         let documented: BTreeSet<_> = sentence.split('`').collect();
@@ -122,6 +128,7 @@ fn every_host_command_and_message_is_documented_with_its_fields() {
         "../web/src/modes/script.rs",
         "../web/src/page/embedding.rs",
         "../web/src/page/exercises.rs",
+        "../web/src/page/variants.rs",
         "../web/src/shell/keyboard.rs",
         "scripts/boot.js",
         "loader/start.js",
@@ -136,11 +143,13 @@ fn every_host_command_and_message_is_documented_with_its_fields() {
         .collect::<BTreeSet<_>>();
     assert_eq!(
         events,
-        BTreeSet::from(["error", "event", "height", "key", "progress", "ready", "solved"])
+        BTreeSet::from([
+            "change", "error", "event", "height", "key", "progress", "ready", "solved"
+        ])
     );
 
     for (_, folder) in LANGUAGES {
-        let text = chapter(folder, "figure");
+        let text = chapter(folder, "frame");
         for verb in verbs.replace(" or ", ", ").split(", ") {
             assert!(text.contains(&format!("`{verb}`")), "{folder}: {verb}");
         }
@@ -183,11 +192,20 @@ fn documented_views_and_limits_match_the_code() {
             .iter()
             .map(|tab| tab.key())
             .chain(["subject", "main", "stage", "headline", "views", "operations", "messages"])
-            .chain(["overview", "scenario=\"live-cluster\""])
+            .chain(["race", "overview", "scenario=\"live-cluster\""])
             .collect();
         assert_eq!(documented, supported, "{folder}");
         for number in ["`120`", "`4000`", "`200`", "`1050`", "`850`"] {
             assert!(text.contains(number), "{folder}: {number}");
+        }
+        for limit in [
+            variants::VARIANTS_MAX,
+            variants::READOUTS_MAX,
+            variants::QUOTES_MAX,
+            variants::TEXT_CHARS_MAX,
+            measurement::STEPS_MAX as usize,
+        ] {
+            assert!(text.contains(&format!("`{limit}`")), "{folder}: {limit}");
         }
     }
 }

@@ -7,11 +7,14 @@
 use switchyard_api::exercise::{CODE_EXERCISES, EXERCISES};
 use switchyard_books::LANGUAGES;
 use switchyard_books::book::read_chapters;
-use switchyard_books::learn::element::replace_elements;
+use switchyard_books::learn::element::{Element, replace_elements};
 use switchyard_books::learn::lint::{lint_lesson, read_lesson};
 use switchyard_books::learn::question::Question;
-use switchyard_books::learn::run_cache::RunCache;
+use switchyard_books::learn::run_cache::{RunCache, RunSpec};
 use switchyard_books::learn::{exercise, figure, lessons_folder};
+use switchyard_view::budget::Budget;
+use switchyard_view::embed::EmbedOptions;
+use switchyard_view::embed::measurement::Measurement;
 use switchyard_view::text::Lang;
 
 /// The lessons of released versions, whose URLs must not change.
@@ -126,6 +129,73 @@ fn the_parts_of_a_figure_hold_for_its_stills_and_its_run_and_must_exist() {
 
     let error = format!("{:#}", render("clients log").unwrap_err());
     assert!(error.contains("there is no part \"log\": expected all, nodes, timers"), "{error}");
+}
+
+/// Calls `inspect` with each figure of the lesson `key`, and with the options of an embedded figure
+/// that has the same attributes.
+fn for_each_figure(key: &str, mut inspect: impl FnMut(&Element<'_>, EmbedOptions)) {
+    let read = |path: String| std::fs::read_to_string(lessons_folder().join(path)).ok();
+    let lesson = read(format!("en/{key}.md")).expect("a listed lesson has a file");
+    let replaced = replace_elements(&lesson, "switchyard-figure", |element| {
+        let options = EmbedOptions::read(|name| match (name, element.attribute(name)) {
+            // A lesson has views of its own for its stills.
+            ("views", _) | (_, "") => None,
+            ("scenario", key) => read(format!("scenarios/{key}.yaml")).or(Some(key.to_owned())),
+            (_, text) => Some(text.to_owned()),
+        });
+        inspect(element, options?);
+        Ok(String::new())
+    });
+    replaced.unwrap_or_else(|error| panic!("{key}: {error:#}"));
+}
+
+#[test]
+fn an_embedded_figure_accepts_the_attributes_of_every_lesson() {
+    switchyard_script::install();
+    for key in keys(Lang::En) {
+        for_each_figure(&key, |_, options| {
+            if let Some(variants) = &options.variants {
+                assert_eq!(options.variant_scenarios(variants).err(), None, "{key}");
+            }
+        });
+    }
+}
+
+/// Checks that a figure with `options` measures the numbers that the lesson has for its scenario
+/// `name`. Returns how many it has compared.
+fn compare_numbers(name: &str, options: &EmbedOptions, runs: &RunCache) -> usize {
+    let Some(variants) = &options.variants else { return 0 };
+
+    let mut count = 0;
+    for (index, variant) in variants.list().iter().enumerate() {
+        let (player, _) = options.open_variant(index).expect("a valid figure");
+        let session = player.session().borrow();
+        let mut run = Measurement::new(session.scenario(), variant, variants.readouts())
+            .expect("a valid run");
+        let values =
+            std::iter::repeat_with(|| run.advance(&mut Budget::slice()).expect("a short run"));
+        let values = values.flatten().next().expect("the run ends");
+
+        for (readout, value) in variants.readouts().iter().zip(values) {
+            let overrides = variant.overrides.clone();
+            let spec = RunSpec { scenario: name.to_owned(), overrides, at: readout.at() };
+            assert_eq!(value, runs.metric(&spec, readout.metric()).ok(), "{spec:?}");
+            count += 1;
+        }
+    }
+    count
+}
+
+#[test]
+fn an_embedded_figure_has_the_numbers_of_the_lessons_on_balancing_and_elections() {
+    let runs = runs();
+    for key in ["choices", "election"] {
+        let mut count = 0;
+        for_each_figure(key, |element, options| {
+            count += compare_numbers(element.attribute("scenario"), &options, &runs);
+        });
+        assert!(count >= 7, "{key}: {count}");
+    }
 }
 
 #[test]

@@ -72,10 +72,15 @@ impl EmbedDialog {
                 if self.brief.is_some() {
                     { checkbox(scene, Text::MakeAskForId, "embed-ask-id", self.asks_for_id, link.callback(Msg::AskForId)) }
                 }
+                if let (Some(form), true) = (&self.variant_form, is_interactive) {
+                    { form.view(cx, self.variants.as_ref().err().map(|error| error.get(scene.ui.lang))) }
+                }
                 // A story chooses its own picture, start and controls.
-                if self.story.is_none() {
+                if self.story.is_none() && !self.layout.race {
                     { checkbox(scene, Text::EmbedDialogStage, "embed-stage", self.layout.stage, link.callback(Msg::Stage)) }
                     { labelled_select(scene, Text::EmbedDialogPanel, "embed-panel", &panel_options, panel, on_panel) }
+                }
+                if self.story.is_none() {
                     { labelled_select(scene, Text::EmbedDialogFrom, "embed-from", &start_options, if self.starts_now { "now" } else { "start" }, link.callback(|index: usize| Msg::StartAtCurrentTime(index == 0))) }
                 }
                 <div class="quote-two">
@@ -185,7 +190,7 @@ impl EmbedDialog {
         let scene = cx.props();
         let size_label =
             self.sizes.map(|sizes| format!(" ({})", format_bytes(sizes.offline as usize)));
-        let disabled = self.svg.is_none() || self.is_fetching_template;
+        let disabled = self.svg.is_none() || self.is_fetching_template || self.variants.is_err();
         html! {
             <section class="quote-offline" aria-label={scene.translate(Text::EmbedDialogOffline)}>
                 <div>
@@ -215,7 +220,7 @@ impl EmbedDialog {
         };
 
         let is_interactive = self.form != SnippetForm::Picture;
-        let running = is_interactive && self.is_preview_running;
+        let running = is_interactive && self.is_preview_running && self.variants.is_ok();
         let label = if running { Text::EmbedDialogStop } else { Text::EmbedDialogRun };
         let width_style = self.width.map(|width| format!("width: {width}px"));
         html! {
@@ -322,7 +327,7 @@ impl EmbedDialog {
                                 { scene.translate_with(Text::SaveNamedFile, &[PICTURE_FILE]) }
                             </button>
                         }
-                        <button class="plain main" data-testid="embed-copy" onclick={link.callback(|_| Msg::Copy)}>{ scene.translate(Text::EmbedDialogCopy) }</button>
+                        <button class="plain main" data-testid="embed-copy" disabled={self.variants.is_err()} onclick={link.callback(|_| Msg::Copy)}>{ scene.translate(Text::EmbedDialogCopy) }</button>
                     </div>
                 </header>
                 if Url::new(&page_url::site_root_url()).is_ok_and(|site| is_local_host(&site.hostname())) {

@@ -19,6 +19,16 @@ use switchyard_view::script::{describe_script_halt, scripted_role};
 use switchyard_view::text::Text;
 use yew::{Callback, Event, Html, html};
 
+/// Renders the lane's letter and the names of its policies.
+pub(super) fn title(scene: &Scene, index: usize, choices: &[LaneChoice]) -> Html {
+    html! {
+        <div class="racer-head">
+            <span class={letter_class(index)}>{ lane_letter(index) }</span>
+            <strong class="racer-name" data-testid={format!("lane-{index}-name")}>{ differing_policies(scene.ui.lang, index, choices) }</strong>
+        </div>
+    }
+}
+
 /// Renders the lane's letter and its policy selectors.
 pub(super) fn header(
     scene: &Scene,

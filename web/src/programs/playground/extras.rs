@@ -6,7 +6,7 @@ use crate::overlays::protocols::replica_rings;
 use crate::stage::{balance_controls, caption, gateway_controls, system};
 use crate::state::{Extras, Scene};
 use crate::widgets::next_suggestion::next_suggestion_button;
-use crate::widgets::{headline, knob};
+use crate::widgets::{headline, knob, variants};
 use switchyard_diagram::svg::SvgBuilder;
 use switchyard_view::frame::ReplayPhase;
 use switchyard_view::pictures::{Canvas, Comparison, Picture, draw_raced};
@@ -60,7 +60,7 @@ impl Extras for super::Playground {
     }
 
     fn next_suggestion(&self, scene: &Scene) -> Html {
-        html! { if scene.frame.at_end() { { next_suggestion_button(scene) } } }
+        html! { if scene.frame.at_end() && !scene.ui.replaces_knob() { { next_suggestion_button(scene) } } }
     }
 
     fn replay_headline(&self, scene: &Scene, plain: String) -> String {
@@ -73,6 +73,10 @@ impl Extras for super::Playground {
 
     fn knob(&self, scene: &Scene) -> Html {
         knob::parameter_knob(scene)
+    }
+
+    fn variant_bar(&self, scene: &Scene) -> Html {
+        variants::bar(scene)
     }
 
     fn stage_controls(&self, scene: &Scene) -> Html {

@@ -64,6 +64,11 @@ pub trait Extras {
         Html::default()
     }
 
+    /// Renders the bar with the control and the numbers of an embedded figure.
+    fn variant_bar(&self, _: &Scene) -> Html {
+        Html::default()
+    }
+
     /// Renders the controls above the picture that act on the running system.
     fn stage_controls(&self, _: &Scene) -> Html {
         Html::default()

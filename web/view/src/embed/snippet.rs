@@ -18,12 +18,19 @@
 //! All text from outside this module is escaped with [`escape_attribute`].
 
 use super::EmbedOptions;
+use super::variants::Variants;
 use base64::Engine as _;
 use base64::engine::general_purpose::STANDARD;
 use std::fmt::Write as _;
 
 /// The maximum length, in characters, of a picture that is inlined in the snippet by default.
 pub const INLINE_PICTURE_CHARS_MAX: usize = 32_000;
+
+/// The attribute that keeps Pandoc's `--embed-resources` from copying a script or a frame into the
+/// page, where it would no longer find the site's other files.
+const EXTERNAL: (&str, &str) = ("data-external", "1");
+/// The usual height of the bar with a figure's control and numbers, in CSS pixels.
+const VARIANT_BAR_HEIGHT: u32 = 72;
 
 /// The kind of markup that embeds a figure in a page.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -109,15 +116,17 @@ impl Snippet<'_> {
                 self.iframe()
             )
         };
-        let script =
-            format!("<script async src=\"{}embed.js\"></script>", escape_attribute(self.site));
+        let script = tag("script async", &[("src", &format!("{}embed.js", self.site)), EXTERNAL])
+            + "</script>";
         format!("{}\n{}\n{frame}{script}\n</div>\n", tag("div", &attributes), self.picture())
     }
 
     fn iframe(&self) -> String {
         // The host page's width is unknown, so assume a text column of 720 pixels.
+        let has_bar = self.options.variants.as_ref().is_some_and(Variants::has_bar);
+        let bar = if has_bar { VARIANT_BAR_HEIGHT } else { 0 };
         let height =
-            self.height.unwrap_or_else(|| self.options.height(720.0, None, None)).to_string();
+            self.height.unwrap_or_else(|| self.options.height(720.0, None, None) + bar).to_string();
         let address = self.iframe_url();
         let attributes = [
             ("src", &*address),
@@ -126,6 +135,7 @@ impl Snippet<'_> {
             ("height", &height),
             ("loading", "lazy"),
             ("frameborder", "0"),
+            EXTERNAL,
         ];
         // Students need the clipboard to copy their script, or the code that proves an exercise
         // solved.
@@ -263,8 +273,8 @@ mod tests {
         };
         let expected = "<div data-switchyard=\"leader-crash\">
 <a href=\"https://example.org/play/#v2.3.abc\"><img src=\"figure.svg\" alt=\"The leader crashes\" width=\"100%\" /></a>
-<details><summary>Start the figure</summary><iframe src=\"https://example.org/embed/#scenario=leader-crash\" title=\"The leader crashes\" width=\"100%\" height=\"638\" loading=\"lazy\" frameborder=\"0\"></iframe></details>
-<script async src=\"https://example.org/embed.js\"></script>
+<details><summary>Start the figure</summary><iframe src=\"https://example.org/embed/#scenario=leader-crash\" title=\"The leader crashes\" width=\"100%\" height=\"638\" loading=\"lazy\" frameborder=\"0\" data-external=\"1\"></iframe></details>
+<script async src=\"https://example.org/embed.js\" data-external=\"1\"></script>
 </div>
 ";
         assert_eq!(snippet.markup(), expected);

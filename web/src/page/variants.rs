@@ -1,0 +1,130 @@
+//! The tool for the variants of an embedded figure. It opens the variant that the reader chooses,
+//! measures its numbers, and reports them to the host page.
+
+use super::Common;
+use super::effect::{Effect, Timer};
+use super::event::Answer;
+use super::tool::Tool;
+use crate::state::Command;
+use crate::state::variants::{Numbers, ShownVariants};
+use switchyard_text::Message;
+use switchyard_view::budget::Budget;
+use switchyard_view::embed::measurement::Measurement;
+use switchyard_view::embed::variants::Control;
+
+/// The longest time for one slice of a measurement, in milliseconds.
+const SLICE_MS: f64 = 25.0;
+
+/// The tool for [`Ui::variants`](crate::state::Ui::variants).
+#[derive(Default)]
+pub struct VariantTool {
+    /// The ID of the run that is or was measured.
+    run_id: Option<u32>,
+    measurement: Option<Measurement>,
+}
+
+impl Tool for VariantTool {
+    fn on_command(&mut self, command: &Command, common: &mut Common) -> bool {
+        match command {
+            Command::SetKnob(index) if common.ui.replaces_knob() => choose(*index, common),
+            _ => return false,
+        }
+        true
+    }
+
+    fn on_answer(&mut self, answer: &Answer, common: &mut Common) -> bool {
+        let is_due = matches!(answer, Answer::Timer(Timer::Measurement));
+        if is_due {
+            self.measure(common);
+        }
+        is_due
+    }
+
+    fn before_frame(&mut self, common: &mut Common) {
+        // The numbers follow the run, which the picture's own knob or the host may also replace.
+        let Some(ShownVariants { variants, chosen, .. }) = &common.ui.variants else { return };
+        let run_id = Some(common.player.run_id());
+        if self.run_id == run_id {
+            return;
+        }
+
+        self.run_id = run_id;
+        self.measurement = None;
+        let session = common.player.session().borrow();
+        let started =
+            Measurement::new(session.scenario(), &variants.list()[*chosen], variants.readouts());
+        drop(session);
+        match started {
+            Ok(measurement) => {
+                self.measurement = Some(measurement);
+                set_numbers(Numbers::Pending, common);
+                self.measure(common);
+            }
+            Err(error) => report(Err(error), common),
+        }
+    }
+}
+
+impl VariantTool {
+    /// Measures for one slice, and asks for another if that was not enough.
+    fn measure(&mut self, common: &mut Common) {
+        let Some(measurement) = &mut self.measurement else { return };
+        let mut is_out_of_time = common.device.deadline(SLICE_MS);
+        let mut budget = Budget::slice().or_until(&mut is_out_of_time);
+        match measurement.advance(&mut budget).transpose() {
+            None => common.ask(Effect::StartTimer(Timer::Measurement, 0)),
+            Some(result) => {
+                self.measurement = None;
+                report(result, common);
+            }
+        }
+    }
+}
+
+/// Opens the variant at `index`. A knob's value goes on from the present moment, so that the reader
+/// can compare the two, and a step waits at its own.
+fn choose(index: usize, common: &mut Common) {
+    let Some(ShownVariants { variants, .. }) = &common.ui.variants else { return };
+    if index >= variants.list().len() {
+        return;
+    }
+    let is_step = variants.control() == Some(Control::Steps);
+    let time = common.player.target_time();
+    let is_playing = common.player.is_playing();
+    let speed = common.player.speed_override();
+
+    common.embedding.chosen_index = index;
+    common.embedding.variant = None;
+    common.reopen_figure();
+
+    if let Some(speed) = speed {
+        common.player.set_speed(speed);
+    }
+    if !is_step {
+        common.player.seek_gradually(time);
+    }
+    common.player.set_playing(is_playing && !is_step);
+}
+
+/// Shows the `result` of a measurement, and sends it to the host page. After a failure the host gets
+/// dashes, so that its text does not keep the numbers of another variant.
+fn report(result: Result<Vec<Option<f64>>, Message>, common: &mut Common) {
+    let Some(ShownVariants { variants, chosen, .. }) = common.ui.variants.clone() else { return };
+    let values = result.clone().unwrap_or_else(|_| vec![None; variants.readouts().len()]);
+    let detail = variants.change_json(chosen, &values, common.ui.lang);
+    common.post_event(vec![("event", "change".into()), ("detail", detail)]);
+
+    match result {
+        Ok(values) => set_numbers(Numbers::Known(values), common),
+        Err(error) => {
+            common.post_event(vec![("event", "error".into()), ("message", error.english().into())]);
+            set_numbers(Numbers::Failed(error), common);
+        }
+    }
+}
+
+fn set_numbers(numbers: Numbers, common: &mut Common) {
+    if let Some(shown) = &mut common.ui_mut().variants {
+        shown.numbers = numbers;
+    }
+}
