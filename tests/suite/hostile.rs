@@ -218,7 +218,9 @@ fn attributes_give_a_clear_error_or_a_valid_state() {
         {
             Ok((player, ui)) => {
                 prop_assert!(options.autoplay || !player.is_playing());
-                prop_assert_eq!(ui.embed, Some(options.layout));
+                let layout = options.layout;
+                let expected = if ui.lanes.is_some() { layout.for_race() } else { layout };
+                prop_assert_eq!(ui.embed, Some(expected));
                 prop_assert_eq!(player.session().borrow().scenario().check(), Ok(()));
                 Ok(Outcome::Valid)
             }

@@ -29,14 +29,14 @@ use crate::speed::Speed;
 use crate::text::Lang;
 use crate::theme::Theme;
 use opening::VariantsTable;
-use switchyard_api::clock::Time;
+use switchyard_api::clock::{Duration, Time};
 use switchyard_api::exercise::{Assignment, beat};
 use switchyard_api::link::{self, RunLink};
 use switchyard_api::scenario::Scenario;
 use switchyard_api::subject::PictureKind;
 use switchyard_api::{builtin, hint};
 use switchyard_text::{Message, message, suggestion_suffix};
-use variants::{Variants, parse_time};
+use variants::Variants;
 
 /// The maximum length of a parameter's value, in bytes.
 pub const VALUE_BYTES_MAX: usize = 200_000;
@@ -420,6 +420,14 @@ fn parse_flag(key: &str, text: &str) -> Result<bool, Message> {
     }
 }
 
+/// Parses the `text` of the parameter `key`, which is a simulated time such as `1.5s`.
+fn parse_time(key: &str, text: &str) -> Result<Time, Message> {
+    match text.parse::<Duration>() {
+        Ok(duration) => Ok(Time(duration.0)),
+        Err(error) => Err(message!("{key}: {error}", "{key}：{error}")),
+    }
+}
+
 /// Parses the `raft` parameter.
 fn parse_raft(text: &str) -> Result<RaftAddress, Message> {
     RaftAddress::from_attribute(text).ok_or_else(|| {
@@ -504,7 +512,6 @@ fn parse_views(views: &str) -> Result<EmbedLayout, Message> {
 mod tests {
     use super::*;
     use crate::still::FigureKind;
-    use switchyard_api::clock::Duration;
 
     fn read(pairs: &[(&str, &str)]) -> Result<EmbedOptions, Message> {
         EmbedOptions::read(|key| {

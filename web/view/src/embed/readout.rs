@@ -1,6 +1,6 @@
 //! Readouts: the numbers that a figure shows or that a text quotes, and their formats.
 
-use super::variants::parse_time;
+use super::parse_time;
 use crate::numbers::{NO_VALUE, format_decimal, format_percent, format_seconds, format_trimmed};
 use crate::text::{Lang, metric_name};
 use switchyard_api::clock::Time;

@@ -14,8 +14,8 @@
 //! An embedded figure reads these parameters when it starts. The site's generator reads the same
 //! from the lessons, and prepares a still and the numbers of each variant.
 
-use super::parse_flag;
 use super::readout::{NumberFormat, Readout};
+use super::{parse_flag, parse_time};
 use crate::share::run_until_params;
 use crate::speed::Speed;
 use crate::text::{Lang, Text, policy_name};
@@ -400,14 +400,6 @@ pub fn parse_overrides(text: &str) -> Result<Vec<(String, String)>, Message> {
         overrides.push((path.trim().to_owned(), value.trim().to_owned()));
     }
     Ok(overrides)
-}
-
-/// Parses a simulated time such as `1.5s`. `name` is the parameter, for the error.
-pub(super) fn parse_time(name: &str, text: &str) -> Result<Time, Message> {
-    match text.parse::<Duration>() {
-        Ok(duration) => Ok(Time(duration.0)),
-        Err(error) => Err(message!("{name}: {error}", "{name}：{error}")),
-    }
 }
 
 /// Returns the name of a policy or a duration, or else `value` itself. `path` is its setting.
