@@ -133,6 +133,8 @@ pub enum Timer {
     Slice,
     /// The delay before an embedded exercise reports to its host.
     Report,
+    /// The pause between two slices of the run that gives a figure its numbers.
+    Measurement,
     /// The time within which this worker must report progress.
     Watchdog(WorkerId),
 }
