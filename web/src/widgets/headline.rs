@@ -94,7 +94,8 @@ pub fn action_buttons(scene: &Scene, suggested_action: Option<(String, Option<Co
     }
     // A finished run is rewound first.
     let can_send = frame.at_end() || frame.session().task_input().is_some();
-    let send = (scene.translate(Text::SendTask).to_owned(), can_send.then_some(Command::SendTask));
+    let label = sandbox::send_label(frame.session().model());
+    let send = (scene.translate(label).to_owned(), can_send.then_some(Command::SendTask));
     html! {
         <div class="lead-actions">
             { styled_button(scene, "lead-do", "send-task", send) }

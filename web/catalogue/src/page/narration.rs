@@ -59,6 +59,7 @@ texts! {
 
     // The followed task. `{0}` is the task and `{1}` the leader.
     SendTask: "Send a task", "发送任务";
+    SendWrite: "Send a write", "发送写入";
     FollowArriving: "A client sends {0} to the gateway.", "客户端把 {0} 发给网关。";
     FollowArrivingWhy: "The gateway keeps it until it is committed.", "提交之前，网关会一直保留它。";
     FollowForwarded: "The gateway forwards {0} to {1}.", "网关把 {0} 转发给 {1}。";

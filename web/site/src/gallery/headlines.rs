@@ -12,6 +12,7 @@ use switchyard_api::subject::PictureKind;
 use switchyard_api::world::World;
 use switchyard_view::library::{OPENING_KEY, builtin_index, is_introduction};
 use switchyard_view::text::{Lang, Text, scenario_headline};
+use switchyard_view::wording::sandbox::send_label;
 
 /// Returns the key of the opening scenario, the sizes of its posters, and each scenario's headline
 /// with the test IDs and labels of its buttons.
@@ -29,7 +30,7 @@ pub fn to_json(lang: Lang) -> Result<Value> {
             && settings_from_protocols(&scenario).is_empty();
         let mut buttons = Vec::new();
         if shows_control_nodes {
-            buttons.push(["send-task", lang.translate(Text::SendTask)]);
+            buttons.push(["send-task", lang.translate(send_label(&Model::new(&scenario)))]);
             buttons.push(["lead-do", lang.translate(Text::CrashLeaderButton)]);
         }
         let has_links = !builtin_index(key).is_some_and(is_introduction);

@@ -1,5 +1,6 @@
 //! Locates the unfinished tasks that no queue shows: those that are stranded on a silent worker,
-//! and those in transit between the clients, the control plane and the workers.
+//! those that wait in the log for a leader, and those in transit between the clients, the control
+//! plane and the workers.
 
 use super::{EVENT_WINDOW, uncommitted};
 use crate::frame::Frame;
@@ -7,6 +8,7 @@ use crate::numbers::format_duration;
 use crate::quorum::is_cut;
 use switchyard_api::clock::{Duration, Time};
 use switchyard_api::ids::{ReplicaId, TaskId};
+use switchyard_api::predicate::{Facts as _, TaskState};
 use switchyard_api::scenario::Binding;
 use switchyard_api::trace::{Event, EventKind, MessageKind, Site};
 use switchyard_api::view::{
@@ -99,11 +101,42 @@ pub(super) fn is_stranded(view: &View, detail: &TaskDetail) -> bool {
     !is_reported && !is_recorded
 }
 
-/// Counts the unfinished tasks that are in no queue, on no worker and not stranded.
+/// Returns the committed tasks that wait for a worker while no leader serves, oldest first. The
+/// central queue is in the leader's memory, and the next leader rebuilds it from these.
+pub(crate) fn tasks_awaiting_leader(frame: &Frame) -> Vec<&TaskDetail> {
+    let view = &frame.view;
+    if view.control.is_empty() || view.control.iter().any(|node| node.serving) {
+        return Vec::new();
+    }
+    // Such a task would be assigned at once, so it was in no queue.
+    if view.binding != Binding::Late && has_available_worker(view) {
+        return Vec::new();
+    }
+
+    let world = frame.world();
+    let backlog = world.gateway_backlog(TASKS_SEARCHED_MAX);
+    // A task that is still being submitted has the same status.
+    let is_committed = |detail: &TaskDetail| {
+        view.tally.submitting == 0
+            || world.task(&detail.task.name, TaskState::Waiting) == Some(true)
+    };
+    let is_waiting = |detail: &&TaskDetail| {
+        let id = detail.task.id;
+        detail.status == TaskStatus::Waiting
+            && backlog.tasks.iter().all(|held| held.id != id)
+            && !may_hold(&view.central, id)
+            && is_committed(detail)
+    };
+    frame.unfinished_tasks().iter().filter(is_waiting).collect()
+}
+
+/// Counts the unfinished tasks that are in no queue and on no worker, and are neither stranded nor
+/// among the [`tasks_awaiting_leader`].
 pub(crate) fn count_in_transit(frame: &Frame) -> usize {
     let view = &frame.view;
     let backlog = frame.world().gateway_backlog(MAX_ITEMS_SHOWN);
     let has_central_queue = has_central_queue(view);
+    let in_log = tasks_awaiting_leader(frame);
     let mut count = 0;
     for detail in frame.unfinished_tasks() {
         let id = detail.task.id;
@@ -114,7 +147,9 @@ pub(crate) fn count_in_transit(frame: &Frame) -> usize {
                     worker.running.iter().any(|task| task.id == id) || may_hold(&worker.queue, id)
                 })
         } else {
-            backlog.count > backlog.tasks.len() || has_central_queue && may_hold(&view.central, id)
+            backlog.count > backlog.tasks.len()
+                || has_central_queue && may_hold(&view.central, id)
+                || in_log.iter().any(|waiting| waiting.task.id == id)
         };
         count += usize::from(!is_shown && backlog.tasks.iter().all(|held| held.id != id));
     }

@@ -15,7 +15,17 @@ pub fn entry_label(frame: &Frame, lang: Lang, entry: &EntryView) -> String {
         .unwrap_or_default();
     let vocabulary = Vocabulary::from_view(&frame.view, lang);
     let term = vocabulary.term_label(entry.term);
+    if is_given(frame, entry) {
+        return vocabulary.fill(Text::RingTerm, &[&term]);
+    }
     vocabulary.fill(entry_text(entry.what), &[&subject, &worker, &term]).trim().to_owned()
+}
+
+/// Returns whether `entry` comes from the scenario's `logs`, where it is nothing but a term. The run
+/// keeps it as a no-op, but those of its own leaders have later terms.
+pub fn is_given(frame: &Frame, entry: &EntryView) -> bool {
+    let has_term = |terms: &Vec<u64>| terms.contains(&entry.term.0);
+    entry.what == EntryKind::Noop && frame.session().model().logs.values().any(has_term)
 }
 
 fn entry_text(kind: EntryKind) -> Text {

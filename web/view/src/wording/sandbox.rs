@@ -2,6 +2,7 @@
 
 use crate::frame::Frame;
 use crate::text::Text;
+use switchyard_api::scenario::model::Model;
 use switchyard_api::view::View;
 
 /// Returns the headline of an untouched sandbox, which says when a task may run.
@@ -24,4 +25,9 @@ pub fn crash_leader_label(view: &View) -> Text {
         Some("vr" | "primary_backup") => Text::CrashPrimary,
         _ => Text::CrashLeaderButton,
     }
+}
+
+/// Returns the label of the button that sends a task or, in a scenario without a workload, a write.
+pub fn send_label(model: &Model) -> Text {
+    if model.sources().next().is_some() { Text::SendTask } else { Text::SendWrite }
 }

@@ -12,6 +12,8 @@ texts! {
     WorkerResultsCorrupted: "corrupted results: {0}", "损坏的结果：{0}";
     TaskStranded: "stranded", "滞留";
     TasksInTransit: "{0} in transit", "{0} 个在途";
+    TaskAwaitsLeader: "In the log, waiting for a leader", "已在日志中，等待领导者";
+    NoLeaderTitle: "No leader", "没有领导者";
     NoWorkerTitle: "No worker", "无节点可用";
 
     // The headline.

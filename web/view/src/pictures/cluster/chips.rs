@@ -39,6 +39,8 @@ enum Appearance {
     Dashed,
     /// A task that has waited long, or a container that fails.
     Alarming,
+    /// A task that is only in the log.
+    Dimmed,
     /// A task whose client has given up.
     Abandoned,
 }
@@ -88,6 +90,16 @@ impl Chip {
         if chip.appearance == Appearance::Plain {
             chip.colour = Colour::Bad;
             chip.appearance = Appearance::Dashed;
+        }
+        chip
+    }
+
+    /// Returns the chip of a committed task that waits for a leader to queue it again.
+    pub fn awaiting_leader(canvas: &Canvas, task: &TaskView) -> Self {
+        let mut chip = Self::from_view(canvas, task, "awaits-leader");
+        chip.state = Some(Text::TaskAwaitsLeader);
+        if chip.appearance == Appearance::Plain {
+            chip.appearance = Appearance::Dimmed;
         }
         chip
     }
@@ -149,6 +161,7 @@ impl Chip {
                 solid.fill_opacity(0.05).with_outline(self.colour, 1.0).dash("3 2")
             }
             Appearance::Alarming => tinted.with_outline(Colour::Bad, 2.0),
+            Appearance::Dimmed => solid.fill_opacity(0.07).with_outline(Colour::StrongLine, 1.0),
             Appearance::Abandoned => solid.fill_opacity(0.1).with_outline(self.colour, 1.0),
         };
 
@@ -156,10 +169,10 @@ impl Chip {
             draw_class_symbol(svg, self.symbol, area.middle().into(), SMALL - 1.0, style);
         } else {
             svg.rect(area.inset(0.5, 0.5), RADIUS, style);
-            let ink = if self.appearance == Appearance::Solid {
-                Colour::TextOnFill
-            } else {
-                Colour::Text
+            let ink = match self.appearance {
+                Appearance::Solid => Colour::TextOnFill,
+                Appearance::Dimmed => Colour::MutedText,
+                _ => Colour::Text,
             };
             let (x, y) = area.middle();
             draw_label(svg, (x, y + 4.2), name_style(ink).centred(), area.width - 2.0, &self.name);

@@ -10,7 +10,7 @@ use crate::layout::log::{accepted_term, is_committed};
 use crate::pictures::{Canvas, ClickAction};
 use crate::quorum::{reaches_majority, uses_lease_election};
 use crate::text::{Lang, Text};
-use crate::wording::entry::entry_label;
+use crate::wording::entry::{entry_label, is_given};
 use crate::wording::message::{describe_message, message_label};
 use crate::wording::vocabulary::{Vocabulary, format_datum};
 use crate::wording::{message_name, site_name};
@@ -170,6 +170,16 @@ fn rival_of<'a>(view: &'a View, control: &ControlView) -> Option<&'a ControlView
 
 /// Returns the part of an entry that is the same in all logs that have it.
 fn entry(frame: &Frame, vocabulary: Vocabulary, row: &Row, view: &EntryView) -> Entry {
+    if is_given(frame, view) {
+        let label = vocabulary.term_label(view.term);
+        return Entry {
+            index: view.index.0,
+            short_label: label.clone(),
+            label,
+            ..Entry::default()
+        };
+    }
+
     let label = entry_label(frame, vocabulary.lang, view);
     let is_noop = view.what == EntryKind::Noop;
     let short_label = match (view.task, view.container, view.letter) {

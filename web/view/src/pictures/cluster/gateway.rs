@@ -1,5 +1,6 @@
 //! The gateway, which holds each task until the control plane has committed it, and the central
 //! queue, in which tasks and containers wait under late binding or while no worker can take them.
+//! Without a leader, that queue shows the tasks that wait in the log.
 
 pub(super) mod read;
 
@@ -9,7 +10,7 @@ use crate::drawing::{
     GAP, draw_card_background, draw_label, draw_label_in, draw_wrapped, fit_label, small_style,
     text_width, title_style,
 };
-use crate::follow::unfinished::{count_in_transit, has_central_queue};
+use crate::follow::unfinished::{count_in_transit, has_central_queue, tasks_awaiting_leader};
 use crate::layout::card::cut_off_label;
 use crate::numbers::format_rate;
 use crate::pictures::canvas::{clickable, test_group};
@@ -23,7 +24,7 @@ use switchyard_api::queue::Queue;
 use switchyard_api::scenario::Binding;
 use switchyard_api::subject::PictureKind;
 use switchyard_api::trace::Site;
-use switchyard_api::view::{BacklogState, BacklogTask, ContainerStatus};
+use switchyard_api::view::{BacklogState, BacklogTask, ContainerStatus, TaskDetail};
 use switchyard_diagram::svg::{Area, Colour, Font, Style, SvgBuilder, TextStyle};
 
 /// The height below which a card has a single line.
@@ -36,6 +37,12 @@ const POLICIES_HEIGHT: f64 = 3.0 * FACT_HEIGHT + 16.0;
 const FACT_HEIGHT: f64 = 58.0;
 /// The width that a strip keeps for the number of tasks in transit.
 const IN_TRANSIT_WIDTH: f64 = 60.0;
+/// The height of the two lines that say why tasks wait in the log.
+const NOTE_HEIGHT: f64 = 32.0;
+/// The height from which the central queue has room for those lines.
+const NOTED_HEIGHT_MIN: f64 = 80.0 + NOTE_HEIGHT;
+/// The width from which a strip has room for those words as its title.
+const NOTED_WIDTH_MIN: f64 = 340.0;
 const FOOTER_FONT: Font = Font::plain(11.0);
 const FOOTER_LINE_HEIGHT: f64 = 15.0;
 
@@ -60,7 +67,8 @@ pub(super) fn draw(svg: &mut SvgBuilder, canvas: &Canvas, area: Area) {
 fn draw_card(svg: &mut SvgBuilder, canvas: &Canvas, outline: Area, area: Area) {
     let view = &canvas.frame.view;
     let has_backlog = !view.control.is_empty();
-    let has_central_queue = has_central_queue(view);
+    let in_log = tasks_awaiting_leader(canvas.frame);
+    let has_central_queue = has_central_queue(view) || !in_log.is_empty();
     let is_late = view.binding == Binding::Late;
     let queue_count = if is_late { 2.0 } else { 1.0 };
     // The policies mean nothing to a reader who has met neither the workers nor any proper names.
@@ -114,7 +122,9 @@ fn draw_card(svg: &mut SvgBuilder, canvas: &Canvas, outline: Area, area: Area) {
             [central.x, central.y, gateway.right(), gateway.bottom()],
             Style::line(Colour::Line, 1.0),
         );
-        svg.with_parent(overlay("central-queue"), |svg| draw_central_queue(svg, canvas, central));
+        svg.with_parent(overlay("central-queue"), |svg| {
+            draw_central_queue(svg, canvas, central, &in_log)
+        });
     }
     if let Some(label) = in_transit {
         // A column has room in the row of headings above it.
@@ -259,18 +269,32 @@ fn backlog_chip(canvas: &Canvas, task: &BacklogTask) -> Chip {
     chip
 }
 
-fn draw_central_queue(svg: &mut SvgBuilder, canvas: &Canvas, area: Area) {
+/// Draws the central queue, with the tasks that wait `in_log` for a leader.
+fn draw_central_queue(svg: &mut SvgBuilder, canvas: &Canvas, area: Area, in_log: &[&TaskDetail]) {
     let view = &canvas.frame.view;
     let pending = view.containers.iter().filter(|it| it.status == ContainerStatus::Pending);
-    let waiting = view.central.length + pending.clone().count();
+    let waiting = view.central.length + in_log.len() + pending.clone().count();
     let mut chips = Chip::queue(canvas, &view.central);
+    chips.extend(in_log.iter().take(SLOTS_MAX).map(|it| Chip::awaiting_leader(canvas, &it.task)));
     chips.extend(pending.take(SLOTS_MAX).map(Chip::container));
-    let (title, colour) = if view.binding == Binding::Late {
-        (Text::CentralQueueTitle, Colour::Text)
-    } else {
-        (Text::NoWorkerTitle, Colour::Bad)
+
+    // The reason goes below the slots, or else takes the place of the title.
+    let has_note = !in_log.is_empty() && area.height >= NOTED_HEIGHT_MIN;
+    let (title, colour) = match view.binding {
+        _ if !in_log.is_empty() && is_strip(area) && area.width >= NOTED_WIDTH_MIN => {
+            (Text::TaskAwaitsLeader, Colour::Text)
+        }
+        Binding::Late if in_log.is_empty() || has_note => (Text::CentralQueueTitle, Colour::Text),
+        _ if in_log.is_empty() => (Text::NoWorkerTitle, Colour::Bad),
+        _ => (Text::NoLeaderTitle, Colour::Text),
     };
-    let list = draw_title(svg, area, canvas.translate(title), waiting, colour);
+    let mut list = draw_title(svg, area, canvas.translate(title), waiting, colour);
+    if has_note {
+        let note;
+        (list, note) = list.split_top(list.height - NOTE_HEIGHT, 0.0);
+        let style = TextStyle::new(12.0, Colour::MutedText);
+        draw_wrapped(svg, note, style, canvas.translate(Text::TaskAwaitsLeader));
+    }
     Slots::named(canvas, list, &chips).draw(
         svg,
         canvas,

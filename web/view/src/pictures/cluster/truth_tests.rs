@@ -12,6 +12,7 @@ macro_rules! ensure {
 }
 
 mod drawn_state;
+mod lecture;
 mod permanence;
 mod predictions;
 mod protocol_messages;
