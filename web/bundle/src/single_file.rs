@@ -25,9 +25,12 @@ use crate::{
 
 /// The template's path in the site.
 pub const SINGLE_FILE_TEMPLATE: &str = "embed/offline.tpl";
-/// The script that decompresses and starts the inlined program.
-const START_SCRIPT: &str =
-    concat!(include_str!("../../../static/loader/unpack.js"), include_str!("single_file/start.js"));
+/// The script that passes keys on to a slide, and then decompresses and starts the inlined program.
+const START_SCRIPT: &str = concat!(
+    include_str!("../../../static/loader/unpack.js"),
+    include_str!("single_file/slides.js"),
+    include_str!("single_file/start.js")
+);
 
 /// Writes `embed/offline.tpl` and `embed/sizes.json`.
 ///
