@@ -324,6 +324,12 @@ fn load_file(
         // The file holds the link of a saved run.
         return load_link(text.trim(), overrides).with_context(|| display_name(source));
     }
+    if is_story(&text) {
+        bail!(
+            "{} is a story, which only the playground plays: run switchyard serve and open the file there, to see each step's time or the step that never comes",
+            display_name(source)
+        );
+    }
     if import::format_of(name_for_detection, &text) == Some(Format::Scenario) {
         // Apply the overrides while parsing, so that errors keep their line numbers.
         return Ok(LoadedScenario::from_parsed(
@@ -335,6 +341,11 @@ fn load_file(
         import::open_with_loader(None, source, &bytes, &|path| read_relative(source, path))
             .with_context(|| display_name(source))?;
     LoadedScenario::from_imported(imported, overrides)
+}
+
+/// Returns whether `text` looks like the file of a story. No scenario has either of its keys.
+fn is_story(text: &str) -> bool {
+    ["scenario:", "steps:"].iter().all(|key| text.lines().any(|line| line.starts_with(key)))
 }
 
 fn load_folder(

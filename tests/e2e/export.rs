@@ -106,7 +106,12 @@ async fn the_table_of_jobs_saves_its_chart_and_a_race_that_of_a_lane() -> Result
         page.click("jobs-watch").await?;
         page.type_text("v").await?;
         page.type_text("w").await?;
-        page.select_option("export-run", "1").await?;
+        wait_for_preview(page).await?;
+        let (file, _, _, svg) = download(page, "save-svg").await?;
+        ensure!(file.starts_with("switchyard-race-"), "{file}");
+        ensure!(svg.contains(">Lane A: ") && svg.contains(">Lane B: "), "{svg}");
+
+        page.select_option("export-run", "2").await?;
         page.select_option("export-kind", "gantt").await?;
         wait_for_preview(page).await?;
         let (file, _, _, svg) = download(page, "save-svg").await?;

@@ -50,6 +50,7 @@ mod database;
 mod elastic; // Autoscaling.
 mod embed;
 mod snippet;
+mod stills;
 mod converters;
 mod exercises;
 mod exercise_maker;

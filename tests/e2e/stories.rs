@@ -217,6 +217,41 @@ async fn the_embed_dialog_saves_a_story_as_one_file() -> Result<()> {
 
 #[tokio::test]
 #[ignore = "with --all"]
+async fn a_story_in_one_file_turns_the_slide_after_its_last_step() -> Result<()> {
+    with_page("story_on_a_slide", async |page| {
+        page.load("play/").await?;
+        let file = "version: 1\ntitle: Two steps\nscenario: convoy-fcfs\nsteps: [say: One., say: Two.]";
+        open_file(page, "story.yaml", file.as_bytes()).await?;
+        page.expect_text("story-hint", &["Every step comes: at 0:00.000 and 0:00.000."]).await?;
+        open_embed_dialog(page).await?;
+        page.evaluate::<bool>(RECORD_DOWNLOADS, vec![]).await?;
+        let (.., text) = download(page, "save-html").await?;
+
+        // The page records the calls of reveal.js's postMessage API.
+        let slide = "<script>window.calls = []; addEventListener('message', ({ data }) => typeof data === 'string' && calls.push(data))</script>
+            <iframe src=\"framed-story.html\" width=\"900\" height=\"600\"></iframe>";
+        let folder = scratch_dir()?;
+        std::fs::write(folder.join("framed-story.html"), text)?;
+        std::fs::write(folder.join("slide.html"), slide)?;
+        page.client.goto(&format!("file://{}", folder.join("slide.html").display())).await?;
+
+        page.client.find(Locator::Css("iframe")).await?.enter_frame().await?;
+        expect_sentence(page, "One.").await?;
+        let button = page.find("story-next").await?;
+        button.send_keys(&Key::PageDown).await?;
+        expect_sentence(page, "Two.").await?;
+        button.send_keys(&Key::PageDown).await?;
+        page.client.enter_parent_frame().await?;
+        page.wait_for_js("the key", "calls.length > 0 && document.activeElement === document.body").await?;
+        let calls: Vec<String> = page.evaluate("return calls", vec![]).await?;
+        ensure!(calls == [r#"{"method":"triggerKey","args":[34]}"#], "{calls:?}");
+        Ok(())
+    })
+    .await
+}
+
+#[tokio::test]
+#[ignore = "with --all"]
 async fn a_figure_is_ready_with_its_story_or_reports_why_not() -> Result<()> {
     with_page("story_in_a_figure", async |page| {
         let figure = figure_element_html(page, "story=\"zab\"");

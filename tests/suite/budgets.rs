@@ -17,9 +17,10 @@ const UNBOUNDED_CALLS: [&str; 8] = [
 ];
 
 /// The beginnings of the paths below `web` that may have such calls.
-const EXEMPT_PATHS: [&str; 8] = [
+const EXEMPT_PATHS: [&str; 9] = [
     // Only the engine and the site's generator draw stills. The player has its entry points for them.
     "view/src/still",
+    "view/src/embed_still",
     "view/src/player/seeking.rs",
     "view/src/player/frames.rs",
     "view/src/player/system.rs",

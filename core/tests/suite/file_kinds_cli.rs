@@ -53,6 +53,15 @@ fn foreign_examples_folder() -> PathBuf {
 }
 
 #[test]
+fn a_story_is_sent_to_the_playground() {
+    let file = b"version: 1\ntitle: One step\nscenario: raft-sandbox\nsteps:\n  - say: Hello.\n";
+    let output = run_with_input("story", "run input", file);
+    assert!(!output.is_success);
+    let advice = "input is a story, which only the playground plays: run switchyard serve";
+    assert!(output.stderr.contains(advice), "{}", output.stderr);
+}
+
+#[test]
 fn a_workbook_gives_the_result_of_its_sheet() {
     for (command, sheet, text) in [
         ("run input --format csv", "Jobs", JOBS),

@@ -134,8 +134,6 @@ pub fn export_figure(options: &Options) -> Result<()> {
 
     let request = FigureOptions {
         kind,
-        // Draw the whole figure, not just its main part.
-        main_only: false,
         hidden: options.hidden.unwrap_or_default(),
         lang: Lang::from_tag(&options.language),
         colour_scheme,
@@ -143,6 +141,7 @@ pub fn export_figure(options: &Options) -> Result<()> {
         frames: options.frames,
         caption: !options.no_caption,
         link,
+        ..FigureOptions::default()
     };
     let svg = still::draw(&mut player, at, &request);
 

@@ -81,13 +81,13 @@ fn expand_markers(text: &str, lang: Lang) -> Result<String> {
         Some("keys") => Ok(shortcut_table(lang)),
         Some("exercises") => exercise_table(lang),
         Some("scorm") => scorm::form(lang),
-        Some(name @ ("class" | "homework")) => read_form(name, lang),
+        Some(name @ ("class" | "homework" | "stills")) => read_form(name, lang),
         // The form of the homework, whose parts for paper `teach.css` hides.
         Some("bank") => {
             Ok(format!("<div class=\"bank-form\">\n{}\n</div>", read_form("homework", lang)?))
         }
         Some(name) => Err(anyhow!(
-            "unknown marker {name:?}: expected keys, exercises, scorm, class, homework or bank"
+            "unknown marker {name:?}: expected keys, exercises, scorm, class, homework, stills or bank"
         )),
     };
     Ok(text.lines().map(expand).collect::<Result<Vec<_>>>()?.join("\n"))

@@ -1,6 +1,6 @@
 //! The export dialog. It saves figures and data for the simulated time at which it was opened, and
 //! an interval of the run as an animated `clip`. Of runs that stand side by side it saves the `table`,
-//! and the user chooses one of these `shown_runs` for the other files.
+//! and the user chooses among these `shown_runs` for the other files.
 //!
 //! The background worker generates the files, and a figure is previewed before it is saved. A run
 //! yields the same file as with `switchyard-site figure`, byte for byte.
@@ -71,8 +71,10 @@ pub struct ExportDialog {
     runs: Vec<ShownRun>,
     /// The index of the selected run.
     run_index: usize,
-    /// The encoded link of the selected run.
+    /// The encoded link of the selected run, for its data and its clips.
     fragment: String,
+    /// The fragment from which the selected run's figures are drawn.
+    figure_fragment: String,
     kind: FigureKind,
     colour_scheme: ColourScheme,
     scale: u32,
@@ -92,8 +94,8 @@ impl Component for ExportDialog {
 
     fn create(cx: &Context<Self>) -> Self {
         let Scene { frame, ui, .. } = cx.props();
-        let (runs, run_index) = ShownRun::all(cx.props());
-        let run = &runs[run_index];
+        let runs = ShownRun::offered(cx.props());
+        let run = &runs[0];
 
         // Start with what is on screen: the chart of the table of jobs, the picture for the
         // scenario's topic, or the stage (the diagram of the whole cluster).
@@ -113,8 +115,9 @@ impl Component for ExportDialog {
 
         let mut export = Self {
             fragment: run.link.encode(),
+            figure_fragment: run.figure_fragment(),
             runs,
-            run_index,
+            run_index: 0,
             kind,
             colour_scheme: ColourScheme::Light,
             scale: 2,
@@ -135,7 +138,8 @@ impl Component for ExportDialog {
             Msg::Run(index) => {
                 self.run_index = index;
                 self.fragment = self.run().link.encode();
-                if self.run().has_all_protocols {
+                self.figure_fragment = self.run().figure_fragment();
+                if !self.kinds().contains(&self.kind) {
                     self.kind = FigureKind::Stage;
                 }
             }
@@ -181,11 +185,13 @@ impl Component for ExportDialog {
     fn view(&self, cx: &Context<Self>) -> Html {
         let scene = cx.props();
         let link = cx.link();
-        let is_one_run = !self.run().has_all_protocols;
+        let is_one_run = !self.run().has_all_protocols && !self.run().has_all_lanes();
         let runs = self.runs.iter().enumerate();
         let runs: Vec<_> = runs.map(|(index, run)| (index.to_string(), run.name.clone())).collect();
-        let kinds = FigureKind::ALL
-            .map(|kind| (kind.key().to_owned(), scene.translate(kind.label()).to_owned()));
+        let offered_kinds = self.kinds();
+        let kinds: Vec<_> = (offered_kinds.iter())
+            .map(|kind| (kind.key().to_owned(), scene.translate(kind.label()).to_owned()))
+            .collect();
         let scheme_labels = [Text::ExportThemeLight, Text::ExportThemeDark, Text::ExportThemePrint];
         let scheme_options: Vec<_> = ColourScheme::ALL
             .iter()
@@ -196,9 +202,7 @@ impl Component for ExportDialog {
             .collect();
         let scales = SCALES.map(|scale| (scale.to_string(), format!("{scale}×")));
 
-        let on_kind = link.callback(|index: usize| {
-            Msg::Kind(FigureKind::ALL[index.min(FigureKind::ALL.len() - 1)])
-        });
+        let on_kind = link.callback(move |index: usize| Msg::Kind(offered_kinds[index]));
         let on_scheme =
             link.callback(|index: usize| Msg::SetColourScheme(ColourScheme::ALL[index.min(2)]));
         let on_scale = link.callback(|index: usize| Msg::Scale(SCALES[index.min(3)]));
@@ -215,7 +219,7 @@ impl Component for ExportDialog {
                         if runs.len() > 1 {
                             { labelled_select(scene, Text::ExportRun, "export-run", &runs, &self.run_index.to_string(), link.callback(Msg::Run)) }
                         }
-                        if is_one_run {
+                        if kinds.len() > 1 {
                             { labelled_select(scene, Text::ExportKind, "export-kind", &kinds, self.kind.key(), on_kind) }
                         }
                         { labelled_select(scene, Text::ExportTheme, "export-dress", &scheme_options, self.colour_scheme.class_name(), on_scheme) }
@@ -255,6 +259,17 @@ impl ExportDialog {
         &self.runs[self.run_index]
     }
 
+    /// Returns the kinds of figure that can show the selected run.
+    fn kinds(&self) -> Vec<FigureKind> {
+        let run = self.run();
+        let can_show = |kind: &FigureKind| match kind {
+            FigureKind::Stage => true,
+            FigureKind::Storyboard => !run.has_all_protocols && !run.has_all_lanes(),
+            _ => !run.has_all_protocols,
+        };
+        FigureKind::ALL.into_iter().filter(can_show).collect()
+    }
+
     /// Returns the simulated time of the export, formatted for file names.
     fn timestamp(&self) -> String {
         format_time(self.run().link.at).replace(':', "-")
@@ -270,13 +285,16 @@ impl ExportDialog {
             colour_scheme: self.colour_scheme.class_name().to_owned(),
             width: FigureOptions::default().width,
             caption: self.caption,
-            link: self.link.then(|| page_url::current().with_fragment(&self.fragment)),
+            link: self.link.then(|| page_url::current().with_fragment(&self.figure_fragment)),
         }
     }
 
     /// Sends an export request to the worker, which is fetched on first use.
     fn send_request(&mut self, cx: &Context<Self>, output_key: &str, purpose: ExportPurpose) {
         let mut request = self.build_request(cx, output_key);
+        if !matches!(purpose, ExportPurpose::File(..)) {
+            request.run_fragment.clone_from(&self.figure_fragment);
+        }
         if matches!(purpose, ExportPurpose::Png(_)) {
             // Nobody can follow a link in a bitmap.
             request.link = None;

@@ -19,7 +19,7 @@ use switchyard_view::actions::Verb;
 use switchyard_view::player::Player;
 use switchyard_view::speed::Speed;
 use switchyard_view::story::{
-    Bookmark, OPENING_STORY, Progress, Reading, STEPS_MAX, Story, builtin_keys,
+    Bookmark, OPENING_STORY, Progress, Reading, Rehearsal, STEPS_MAX, Story, builtin_keys,
 };
 use switchyard_view::text::{Lang, Text};
 use yew::Html;
@@ -36,6 +36,8 @@ struct StoryState {
     reading: Option<Reading>,
     /// The number of the step at which the story opens.
     first_step: usize,
+    /// The outcome of playing a story that was opened from its file, as its author does.
+    rehearsal: Option<Rehearsal>,
 }
 
 /// The state that another program continues from.
@@ -79,8 +81,13 @@ fn step_in_address(common: &Common) -> usize {
 /// Loads the story at `address`, which is a built-in key, a link, or the text of a file.
 fn load(address: &str, first_step: usize, common: &mut Common) -> Opened {
     let address = if address.is_empty() { OPENING_STORY } else { address };
-    let mut state =
-        StoryState { address: address.into(), text: String::new(), reading: None, first_step };
+    let mut state = StoryState {
+        address: address.into(),
+        text: String::new(),
+        reading: None,
+        first_step,
+        rehearsal: None,
+    };
     if builtin_keys().any(|key| key == address) {
         common.player.set_playing(false);
         common.ask(Effect::Fetch(state.url(common)));
@@ -88,10 +95,20 @@ fn load(address: &str, first_step: usize, common: &mut Common) -> Opened {
     }
 
     // The text of a file would lose its line breaks in the address bar.
-    if address.contains(':') {
+    let is_file = address.contains(':');
+    if is_file {
         state.address = Story::link_to(address).into();
     }
-    if state.begin(Ok(address.to_owned()), common) { Opened::mode(state) } else { Opened::Handled }
+    if !state.begin(Ok(address.to_owned()), common) {
+        return Opened::Handled;
+    }
+
+    if is_file && let Some(reading) = &state.reading {
+        common.with_story_limits(&mut |_, limits| {
+            state.rehearsal = Rehearsal::new(Story::clone(&reading.story), limits);
+        });
+    }
+    Opened::mode(state)
 }
 
 /// Continues the story of another program, whose run the page has already.
@@ -105,7 +122,13 @@ fn take_over(state: &str, common: &mut Common) -> Option<Opened> {
     reading.resume(bookmark, &common.player);
     common.clear_page_for_story();
     let reading = Some(reading);
-    Some(Opened::mode(StoryState { address: address.into(), text, reading, first_step: 1 }))
+    Some(Opened::mode(StoryState {
+        address: address.into(),
+        text,
+        reading,
+        first_step: 1,
+        rehearsal: None,
+    }))
 }
 
 /// Reads the story in `text`, and returns it at its first step.
@@ -135,13 +158,14 @@ impl Mode for StoryState {
         facts.story = Some(StoryFacts {
             address: Rc::clone(&self.address),
             story: reading.map(|reading| Rc::clone(&reading.story)),
+            step: reading.and_then(Reading::undisturbed_position),
             pointed: reading.and_then(Reading::pointed),
             tempo: common.player.tempo(),
         });
     }
 
     fn view(&self, scene: &Scene) -> Html {
-        view::story_page(scene, self.reading.as_ref())
+        view::story_page(scene, self.reading.as_ref(), self.rehearsal.as_ref())
     }
 
     /// Turns the commands that move through a run into moves through the story. A command that

@@ -1,4 +1,4 @@
-//! The files that the export dialog saves of runs that stand side by side.
+//! The files that the export dialog saves of runs that stand side by side, and of stories.
 
 use super::browser::Browser;
 use super::watching::{assert_contains, seconds, url_of_run};
@@ -9,7 +9,7 @@ use serde_json::Value;
 use switchyard_api::builtin;
 use switchyard_api::export::race_report::RaceFormat;
 use switchyard_api::link::RunLink;
-use switchyard_api::scenario::{Scenario, from_text};
+use switchyard_api::scenario::{Input, Scenario, from_text};
 use switchyard_api::view::Health;
 use switchyard_view::frame::Frame;
 use switchyard_view::player::Player;
@@ -43,6 +43,19 @@ fn csv_column(csv: &str, heading: &str) -> Vec<String> {
 
 fn shown_runs(browser: &Browser) -> Vec<ShownRun> {
     ShownRun::all(&browser.common().scene()).0
+}
+
+fn figure(run: &ShownRun, kind: FigureKind) -> String {
+    let request = ExportRequest {
+        run_fragment: run.figure_fragment(),
+        format: kind.key().to_owned(),
+        lang: "en".to_owned(),
+        colour_scheme: "light".to_owned(),
+        width: 960,
+        caption: true,
+        link: None,
+    };
+    request.render().unwrap()
 }
 
 /// Opens the link of `run`, and checks that it replays without a difference.
@@ -100,16 +113,40 @@ fn a_race_exports_each_lane_under_its_name_and_no_other_run() {
     assert_eq!(reopen(&runs[1]).view.tally.completed, 2);
     assert_eq!(runs[1].file_prefix, "switchyard-lane-b-shortest-job-first");
 
-    let request = ExportRequest {
-        run_fragment: runs[1].link.encode(),
-        format: FigureKind::Gantt.key().to_owned(),
-        lang: "en".to_owned(),
-        colour_scheme: "light".to_owned(),
-        width: 960,
-        caption: true,
-        link: None,
-    };
-    assert_contains(&request.render().unwrap(), &["Three tasks · Lane B: Shortest job first"]);
+    let svg = figure(&runs[1], FigureKind::Gantt);
+    assert_contains(&svg, &["Three tasks · Lane B: Shortest job first"]);
+}
+
+#[test]
+fn a_race_is_first_offered_with_all_its_lanes() {
+    let offered = ShownRun::offered(&three_task_race().common().scene());
+    assert_eq!(offered.len(), 3);
+    let svg = figure(&offered[0], FigureKind::TopicPicture);
+    assert_contains(&svg, &[">Lane A: First come", ">Lane B: Shortest job first<", "0:03.000<"]);
+}
+
+#[test]
+fn a_story_exports_its_step_until_the_reader_interferes() {
+    let file = "version: 1\ntitle: Two steps\nscenario: raft-sandbox\nsteps:
+  - {when: 1 leader, show: [roles], say: One leads.}
+  - {after: 1s, show: [workers], say: Workers work.}";
+    let mut browser = Browser::open("play/");
+    browser.open_file("story.yaml", file.as_bytes());
+    browser.send(Command::SeekEnd);
+    let exported =
+        |browser: &Browser, kind| figure(&ShownRun::offered(&browser.common().scene())[0], kind);
+
+    let step = exported(&browser, FigureKind::Stage);
+    assert_contains(&step, &[">Workers work.<", "Two steps · Step 2"]);
+    assert!(!step.contains(">Backlog<"));
+    assert_contains(
+        &exported(&browser, FigureKind::Storyboard),
+        &[">One leads.<", ">Workers work.<"],
+    );
+
+    browser.send(Command::ApplyInput(Input::Crash("w1".to_owned())));
+    browser.animate(1);
+    assert!(!exported(&browser, FigureKind::Stage).contains("Workers work."));
 }
 
 #[test]

@@ -66,6 +66,8 @@ pub struct StoryFacts {
     pub address: Rc<str>,
     /// The story, once it has been loaded.
     pub story: Option<Rc<Story>>,
+    /// The number of the step that is shown, unless the reader has changed the run.
+    pub step: Option<usize>,
     /// The part of the picture at which the present step points.
     pub pointed: Option<ClickAction>,
     /// The reader's factor on the speed of each step.

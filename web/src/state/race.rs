@@ -4,13 +4,12 @@
 mod sweep;
 
 pub use sweep::{SweepPlan, SweepStatus};
+pub use switchyard_view::wording::policy::differing_policies;
 
 use std::collections::BTreeMap;
 use switchyard_api::scenario::{Binding, Input};
-use switchyard_api::script::Role;
 use switchyard_view::race::LaneChoice;
-use switchyard_view::text::{Lang, Text};
-use switchyard_view::wording::policy::policy_name_of_input;
+use switchyard_view::text::Text;
 
 /// The link parameter for the tab.
 const TAB_PARAM: &str = "race";
@@ -152,30 +151,4 @@ pub enum SweepRequest {
     Start,
     /// Cancels the sweep.
     Cancel,
-}
-
-/// Returns a label that lists the lane's overrides and the policies in which it differs from the
-/// first lane. For the first lane, lists the policies in which all other lanes differ from it.
-pub fn differing_policies(lang: Lang, index: usize, choices: &[LaneChoice]) -> String {
-    let others = if index == 0 { &choices[1..] } else { &choices[..1] };
-    let differing = choices[index]
-        .policies
-        .inputs()
-        .filter(|input| others.iter().all(|other| other.policies.is_changed_by(input)));
-    let format_override = |(path, value): &(String, String)| {
-        format!("{}: {value}", path.rsplit('.').next().unwrap_or(path))
-    };
-    let mut names: Vec<_> = differing
-        .map(|input| policy_name_of_input(lang, &input))
-        .chain(choices[index].overrides.iter().map(format_override))
-        .collect();
-    let has_autoscaler_script = choices[index].policies.script(Role::Autoscaler).is_some();
-    if has_autoscaler_script {
-        names.push(lang.translate(Text::ScriptYours).to_owned());
-    }
-    if names.is_empty() {
-        lang.translate(Text::Unchanged).to_owned()
-    } else {
-        lang.join_with_and(&names)
-    }
 }

@@ -27,9 +27,9 @@
 //! | [`builder`] | a scenario as tiers, with its edits, its load and the plot of a capacity search |
 //! | [`pictures`] | a picture for the whole cluster and for each scenario topic, with its caption and its main adjustable setting |
 //! | [`own_raft`] | a student's own Raft: its addresses, the picture and the fields of a recorded step, and the play head of a free run |
-//! | [`still`] | figures as SVG |
 //! | [`story`] | runs that stop at chosen points and say a sentence: their files, reading and recording |
-//! | [`panel`], [`embed_layout`], [`share`], [`embed`] | the table of panels; the parts of a figure; links; embedding |
+//! | [`still`] | figures as SVG |
+//! | [`panel`], [`embed_layout`], [`share`], [`embed`], [`embed_still`] | the table of panels; the parts of a figure; links; embedding; the still of an embedded figure |
 //! | [`worker`] | the messages between the page and its background worker |
 //! | [`program`] | the pictures and optional parts of the playground and of the small program |
 
@@ -68,12 +68,13 @@ pub mod layout;
 pub mod builder;
 pub mod pictures;
 pub mod own_raft;
-pub mod still;
 pub mod story;
+pub mod still;
 pub mod panel;
 pub mod embed_layout;
 pub mod share;
 pub mod embed;
+pub mod embed_still;
 pub mod worker;
 pub mod program;
 

@@ -8,7 +8,7 @@ pub use table::TableRequest;
 use crate::effective;
 use switchyard_api::race::{self, Setting};
 use switchyard_api::scenario::model::Model;
-use switchyard_api::scenario::{Policies, Scenario, override_pairs};
+use switchyard_api::scenario::{Policies, Scenario, ScenarioError, override_pairs};
 
 /// The maximum number of lanes in a race.
 pub const LANES_MAX: usize = 6;
@@ -44,6 +44,26 @@ impl LaneChoice {
     /// Creates a lane with the main policies of `model`.
     pub fn from_model(model: &Model) -> Self {
         Self::new(model.main_policies(), Vec::new())
+    }
+
+    /// Returns the lanes of a race on `model`, from the section `policies` and the other `overrides`
+    /// that a link stores for each. This is the inverse of [`Self::to_link`].
+    ///
+    /// # Errors
+    /// Returns an error if an override is invalid.
+    pub fn all_from_link(
+        model: &Model,
+        policies: Vec<Policies>,
+        overrides: Vec<Vec<(String, String)>>,
+    ) -> Result<Vec<Self>, ScenarioError> {
+        let mut overrides = overrides.into_iter();
+        let mut choices = Vec::new();
+        for defaults in policies {
+            let overrides = overrides.next().unwrap_or_default();
+            let policies = effective::join_policies(model, defaults, &overrides)?;
+            choices.push(Self::new(policies, effective::other_overrides(model, overrides)));
+        }
+        Ok(choices)
     }
 
     /// Returns the lane as a link stores it: the section `policies`, and all other overrides.

@@ -1,7 +1,6 @@
 //! Encoding and decoding of share links: a run, its stop conditions, its speed, and parameters for
 //! the view.
 
-use crate::effective;
 use crate::embed_layout::EmbedLayout;
 use crate::player::Player;
 use crate::program::Program;
@@ -114,17 +113,9 @@ pub(crate) struct LinkedRace {
 
 /// Begins `race` in `player`, and returns its competitors.
 pub(crate) fn open_race(player: &mut Player, race: LinkedRace) -> Result<Vec<LaneChoice>, Message> {
-    let mut overrides = race.overrides.into_iter();
-    let mut choices = Vec::new();
-    for defaults in race.policies {
-        let overrides = overrides.next().unwrap_or_default();
-        let policies =
-            effective::join_policies(player.session().borrow().scenario(), defaults, &overrides)
-                .map_err(|error| Message::verbatim(error.to_string()))?;
-        let overrides = effective::other_overrides(player.session().borrow().model(), overrides);
-        choices.push(LaneChoice::new(policies, overrides));
-    }
-
+    let choices =
+        LaneChoice::all_from_link(player.session().borrow().model(), race.policies, race.overrides)
+            .map_err(|error| Message::verbatim(error.to_string()))?;
     player.begin_race(&choices).map_err(|error| Message::verbatim(error.to_string()))?;
     Ok(choices)
 }

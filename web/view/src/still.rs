@@ -14,29 +14,33 @@ mod gantt;
 mod jobs;
 mod log;
 mod charts;
+mod sheet;
 mod storyboard;
+mod race;
+mod story;
 mod transcript;
 mod export;
 
 pub use export::{CLIP_FRAME_RATE, DataExport, ExportRequest};
 pub use jobs::TableOfJobs;
 pub use picture::draw_fitted;
+pub use race::draw_race;
+pub use story::{StepChoice, draw_story};
 pub use switchyard_diagram::svg::ColourScheme;
 
 use crate::frame::Frame;
 use crate::layout::protocols::{headline, protocol_names};
-use crate::numbers::format_time;
 use crate::pictures::{Parts, Picture};
 use crate::player::Player;
 use crate::text::{Lang, Text, policy_name_by_key, scenario_title};
 use crate::wording;
 use crate::wording::caption::StageCaption;
+use picture::Emphasis;
+use sheet::Sheet;
 use switchyard_api::builtin;
 use switchyard_api::clock::Time;
 use switchyard_api::queue::Queue;
 use switchyard_api::subject::PictureKind;
-use switchyard_diagram::svg::{Colour, Element, Style, SvgBuilder, TextStyle};
-use text_fit::wrap;
 
 /// The kind of figure.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
@@ -52,7 +56,7 @@ pub enum FigureKind {
     Log,
     /// Charts of metrics over time.
     Charts,
-    /// The cluster diagram at each key event of the run.
+    /// The cluster diagram at each key event of the run, or a story at each of its steps.
     Storyboard,
     /// The picture specific to the scenario's topic, such as a hash ring, or the cluster diagram if
     /// the topic is the whole cluster.
@@ -112,9 +116,6 @@ impl FigureKind {
 
 /// The widths that a figure can have, in CSS pixels.
 pub const WIDTH_RANGE: std::ops::RangeInclusive<u32> = 480..=3_000;
-/// The minimum width of a [`Picture`], which adapts to phones and can be narrower than other
-/// figures.
-const PICTURE_WIDTH_MIN: u32 = 360;
 /// The maximum number of frames in a storyboard.
 pub const STORYBOARD_FRAMES_MAX: usize = 24;
 
@@ -123,6 +124,8 @@ pub const STORYBOARD_FRAMES_MAX: usize = 24;
 pub struct FigureOptions {
     /// The kind of figure.
     pub kind: FigureKind,
+    /// The kind of a second figure below the first. A storyboard has none, and cannot be one.
+    pub panel: Option<FigureKind>,
     /// Whether a [`FigureKind::TopicPicture`] figure is limited to its main part.
     pub main_only: bool,
     /// The parts that a picture leaves out.
@@ -147,6 +150,7 @@ impl Default for FigureOptions {
     fn default() -> Self {
         Self {
             kind: FigureKind::Stage,
+            panel: None,
             main_only: false,
             hidden: Parts::NONE,
             lang: Lang::En,
@@ -169,89 +173,31 @@ pub fn draw(player: &mut Player, at: Time, request: &FigureOptions) -> String {
 /// Renders a figure like [`draw`]. If `player` is playing, the figure leaves out the labels that
 /// would pass too quickly to be read.
 fn draw_frame(player: &mut Player, at: Time, request: &FigureOptions) -> String {
+    player.set_ghost_enabled(request.kind == FigureKind::TopicPicture);
+    let frame = frame_at(player, at, request);
+    let mut sheet = Sheet::new(&frame, request);
+    let title = sheet.title(&title(&frame, request.lang), &frame);
+    let sentence = summary_sentence(&frame, &sheet.request);
+    sheet.transcript.push(sentence.clone());
+    sheet.transcript.extend(broken_rules(&frame, request.lang));
+
+    if request.kind == FigureKind::Storyboard {
+        storyboard::draw_key_events(&mut sheet, player, &frame);
+    } else {
+        sheet.add_views(&frame, Emphasis::default());
+    }
+    sheet.add_broken_rules(&frame);
+    sheet.finish(&title, &sentence)
+}
+
+/// Moves `player` to `at`, and returns the frame for a figure with these options.
+fn frame_at(player: &mut Player, at: Time, request: &FigureOptions) -> Frame {
     if request.kind == FigureKind::TopicPicture && player.picture_kind() == PictureKind::System {
         // The chart shows the whole run, so that its axes stand still in an animation.
         player.record_ahead();
     }
-    player.set_ghost_enabled(request.kind == FigureKind::TopicPicture);
     player.seek(at);
-    let frame = player.frame_after_catch_up();
-    if request.kind == FigureKind::TopicPicture && frame.picture_kind == PictureKind::Cluster {
-        return draw_frame(
-            player,
-            at,
-            &FigureOptions { kind: FigureKind::Stage, ..request.clone() },
-        );
-    }
-
-    let picture = request.kind.picture(&frame);
-    let min_width = if picture.is_some() { PICTURE_WIDTH_MIN } else { *WIDTH_RANGE.start() };
-    let width = f64::from(request.width.clamp(min_width, *WIDTH_RANGE.end()));
-    let lang = request.lang;
-    let mut svg = SvgBuilder::new(request.colour_scheme);
-    let events = match request.kind {
-        FigureKind::Storyboard => {
-            let frames = request.frames.clamp(1, STORYBOARD_FRAMES_MAX);
-            storyboard::key_events(frame.session().trace(), frame.view.next, frames)
-        }
-        _ => Vec::new(),
-    };
-
-    let title = format!(
-        "{} · {} · {}",
-        title(&frame, lang),
-        lang.translate(request.kind.label()),
-        format_time(frame.view.now)
-    );
-    let sentence = summary_sentence(&frame, request);
-    let alt_text = transcript::transcript(player, &frame, request, &events, sentence.clone());
-    // The transcript of a storyboard moves the playhead.
-    player.seek(at);
-
-    let mut bottom = match request.kind {
-        FigureKind::Stage | FigureKind::TopicPicture => match picture {
-            Some(picture) => picture::draw(&mut svg, picture, &frame, request, width),
-            None => protocols::draw(&mut svg, &frame, lang, width),
-        },
-        FigureKind::Lanes => space_time::draw(&mut svg, &frame, lang, width),
-        FigureKind::Gantt => jobs::draw(&mut svg, &frame, lang, width)
-            .unwrap_or_else(|| gantt::draw(&mut svg, &frame, lang, width)),
-        FigureKind::Log => log::draw(&mut svg, &frame, lang, width),
-        FigureKind::Charts => charts::draw(&mut svg, &frame, lang, width),
-        FigureKind::Storyboard => storyboard::draw(&mut svg, player, lang, width, &events),
-    };
-    for element in svg.take_elements() {
-        svg.group_from(svg.element_count(), strip_interactivity(element));
-    }
-
-    for line in broken_rules(&frame, lang).iter().flat_map(|text| wrap(text, 13.0, width - 48.0, 3))
-    {
-        bottom += 20.0;
-        svg.text(24.0, bottom, TextStyle::new(13.0, Colour::Bad), &line);
-    }
-    let link = request
-        .link
-        .as_deref()
-        .filter(|link| link.starts_with("https://") || link.starts_with("http://"));
-    let content_bottom = if request.caption {
-        draw_caption(&mut svg, lang, &title, &sentence, link, bottom + 12.0, width)
-    } else {
-        bottom
-    };
-
-    let background = if matches!(request.kind, FigureKind::Stage | FigureKind::TopicPicture) {
-        Colour::StageBackground
-    } else {
-        Colour::Panel
-    };
-    svg.finish([width, (content_bottom + 16.0).ceil()], background, lang.tag(), &title, &alt_text)
-}
-
-/// Removes the attributes that only the live page reads. Labels are not allowed inside an image.
-fn strip_interactivity(mut element: Element) -> Element {
-    element.attributes.retain(|(name, _)| !name.starts_with("data-") && *name != "aria-label");
-    element.children = element.children.into_iter().map(strip_interactivity).collect();
-    element
+    player.frame_after_catch_up()
 }
 
 /// Returns the title of the run's scenario, translated into `lang` if the scenario is built in.
@@ -306,39 +252,6 @@ fn summary_sentence(frame: &Frame, request: &FigureOptions) -> String {
     }
     let StageCaption { text, detail } = wording::caption::caption(frame, lang);
     lang.join_sentences([text, detail])
-}
-
-/// Draws the title, summary sentence and link below a figure. Returns the y of the last line.
-fn draw_caption(
-    svg: &mut SvgBuilder,
-    lang: Lang,
-    title: &str,
-    sentence: &str,
-    link: Option<&str>,
-    top: f64,
-    width: f64,
-) -> f64 {
-    const MARGIN: f64 = 24.0;
-    let max_width = width - 2.0 * MARGIN;
-    svg.line([MARGIN, top, width - MARGIN, top], Style::line(Colour::Line, 1.0));
-
-    let mut y = top + 24.0;
-    for line in wrap(title, 14.0, max_width, 2) {
-        svg.text(MARGIN, y, TextStyle::new(14.0, Colour::Text).bold(), &line);
-        y += 20.0;
-    }
-    for line in wrap(sentence, 13.0, max_width, 3) {
-        svg.text(MARGIN, y, TextStyle::new(13.0, Colour::MutedText), &line);
-        y += 18.0;
-    }
-
-    if let Some(link) = link {
-        // The address holds the whole run, so it is too long to show, and no part of it would do.
-        let text = lang.translate(Text::FigureOpenRun);
-        svg.linked(link, |svg| svg.text(MARGIN, y, TextStyle::new(12.0, Colour::Accent), text));
-        y += 18.0;
-    }
-    y - 18.0
 }
 
 #[cfg(test)]

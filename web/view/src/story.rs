@@ -8,6 +8,7 @@ mod file;
 mod plan;
 mod reading;
 mod recording;
+mod rehearsal;
 mod trial;
 #[cfg(test)]
 mod tests;
@@ -15,6 +16,7 @@ mod tests;
 pub use file::{STEPS_MAX, Story, StoryStep, TEXT_CHARS_MAX};
 pub use reading::{Bookmark, Limits, Progress, Reading};
 pub use recording::{Recording, Trigger};
+pub use rehearsal::Rehearsal;
 pub use trial::Trial;
 
 use crate::frame::Frame;

@@ -9,6 +9,7 @@ pub mod cluster;
 pub mod file;
 pub mod raft;
 
+use crate::embed_still::EmbeddedStillRequest;
 use crate::frame::Confirmation;
 use crate::race::TableRequest;
 use crate::still::ExportRequest;
@@ -47,6 +48,8 @@ pub enum WorkerJob {
     Confirm(Box<Scenario>),
     /// An export of a figure or of a run's data, returned as a [`WorkerMessage::Written`].
     Write(ExportRequest),
+    /// The still of an embedded figure, returned as a [`WorkerMessage::Written`].
+    Still(EmbeddedStillRequest),
     /// The table of a race or of its sweep, returned as a [`WorkerMessage::Written`].
     Table(TableRequest),
     /// The frames of a video clip, each returned as a [`WorkerMessage::Written`].

@@ -98,6 +98,7 @@ texts! {
     ExportWithoutBaseline: "Only “{0}” is saved, without “{1}”.", "只保存“{0}”，不含“{1}”。";
     ExportRun: "Figure, clip and data of", "图、短片和数据取自";
     ExportLaneName: "Lane {0}: {1}", "赛道 {0}：{1}";
+    ExportAllLanes: "All lanes", "所有赛道";
     ExportAllProtocols: "All protocols side by side", "并排的所有协议";
     ExportRaceTable: "Table of all lanes", "所有赛道的对比表";
     ExportRaceTableHint: "The table and any goals are those at the end of the run, as in switchyard race.", "表格和目标取运行结束时的结果，与 switchyard race 相同。";

@@ -23,6 +23,7 @@ texts! {
     StoryLeft: "Your run has left the story.", "你的运行已经偏离了故事。";
     StoryNeverHolds: "Step {0} never comes: the story waits in vain for “{1}”.", "到不了第 {0} 步：故事等不到“{1}”。";
     StoryNeverComes: "Step {0} never comes: it is too far away, or names something that the run lacks.", "到不了第 {0} 步：它太遥远，或者提到了运行中没有的对象。";
+    StoryStepTimes: "Every step comes: at {0}.", "每一步都能到达，时刻依次为 {0}。";
     StoryRefused: "Step {0} cannot be played: {1}", "无法播放第 {0} 步：{1}";
     StoryVoteRequest: "Vote for me?", "投我一票？";
     StoryVoteGranted: "Yes", "同意";

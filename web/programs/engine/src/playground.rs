@@ -76,6 +76,7 @@ fn run_job(job: WorkerJob) -> Result<WorkerMessage, String> {
         }
         WorkerJob::Confirm(scenario) => Ok(WorkerMessage::Confirmed(Confirmation::all(&scenario))),
         WorkerJob::Write(request) => request.render().map(WorkerMessage::Written),
+        WorkerJob::Still(request) => request.render().map(WorkerMessage::Written),
         WorkerJob::Table(request) => request.render().map(WorkerMessage::Written),
         WorkerJob::Frames { request, times_us: times } => {
             for frame in request.frames(times.into_iter().map(Time).collect())? {

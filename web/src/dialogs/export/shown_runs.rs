@@ -1,21 +1,23 @@
 //! The runs that the page shows. A figure, a clip or a data file holds one of them.
 
 use crate::dialogs::branches::branch_name_by_id;
-use crate::state::race::differing_policies;
-use crate::state::{Overlay, Scene};
+use crate::state::{Overlay, Scene, share};
 use switchyard_api::diagnosis::Goal;
 use switchyard_api::link::RunLink;
 use switchyard_api::session::BranchTree;
 use switchyard_view::frame::Frame;
 use switchyard_view::layout::protocols::protocol_names;
-use switchyard_view::race::{LaneChoice, lane_letter};
+use switchyard_view::race::LaneChoice;
 use switchyard_view::still::{self, TableOfJobs};
+use switchyard_view::story::Story;
 use switchyard_view::text::Text;
+use switchyard_view::wording::policy::lane_name;
 
 /// The maximum number of characters that the name of a run adds to the name of a file.
 const FILE_KEY_CHARS_MAX: usize = 60;
 
-/// The plain run, a lane of a race, a compared branch, or one or all of the compared protocols.
+/// The plain run, a story's step, a compared branch, or one or all of a race's lanes or of the
+/// compared protocols.
 pub struct ShownRun {
     /// The name that tells it from the others. The plain run has none.
     pub name: String,
@@ -27,6 +29,8 @@ pub struct ShownRun {
     pub link: RunLink,
     /// Whether it stands for all compared protocols, which only the figure of the stage can hold.
     pub has_all_protocols: bool,
+    /// The fragment of the story's step, which its figures show with the sentence and the parts.
+    story_fragment: Option<String>,
 }
 
 impl ShownRun {
@@ -48,6 +52,38 @@ impl ShownRun {
         }
     }
 
+    /// Returns the choices of the export dialog, of which the first is what the screen shows: all
+    /// lanes of a race before each of them, or the step of a story.
+    pub fn offered(scene: &Scene) -> Vec<Self> {
+        let Scene { frame, ui, .. } = scene;
+        let (mut runs, _) = Self::all(scene);
+        if matches!(ui.overlay(frame), Some(Overlay::Race(_))) && frame.race_lanes.is_some() {
+            let race = Self {
+                name: scene.translate(Text::ExportAllLanes).to_owned(),
+                file_prefix: "switchyard-race".to_owned(),
+                link: RunLink { source: None, ..share::link_of_frame(frame, ui) },
+                ..Self::plain(scene, frame)
+            };
+            runs.insert(0, race);
+        } else if let Some(facts) = &ui.mode.story
+            && let Some((source, step)) = facts.story.as_ref().zip(facts.step)
+        {
+            let link = Story::link_to(&source.to_yaml());
+            runs[0].story_fragment = Some(format!("story={link}&step={step}"));
+        }
+        runs
+    }
+
+    /// Returns the fragment from which the run's figures are drawn, and to which they link.
+    pub fn figure_fragment(&self) -> String {
+        self.story_fragment.clone().unwrap_or_else(|| self.link.encode())
+    }
+
+    /// Returns whether it stands for all lanes of a race.
+    pub fn has_all_lanes(&self) -> bool {
+        !self.link.lanes.is_empty()
+    }
+
     /// Returns the run in `frame`, as its session has it.
     fn plain(scene: &Scene, frame: &Frame) -> Self {
         let session = frame.session();
@@ -61,6 +97,7 @@ impl ShownRun {
             },
             link: RunLink::from_branch(&session, session.now(), Some(hash)),
             has_all_protocols: false,
+            story_fragment: None,
         }
     }
 
@@ -101,10 +138,7 @@ pub fn compares_protocols(Scene { frame, ui, .. }: &Scene) -> bool {
 fn race_lanes(scene: &Scene, choices: &[LaneChoice]) -> Vec<ShownRun> {
     let mut runs = Vec::new();
     for (index, frame) in scene.frame.lane_frames().iter().enumerate().take(choices.len()) {
-        let policies = differing_policies(scene.ui.lang, index, choices);
-        let name = scene
-            .translate_with(Text::ExportLaneName, &[&lane_letter(index).to_string(), &policies]);
-        let mut run = ShownRun::named(scene, frame, name);
+        let mut run = ShownRun::named(scene, frame, lane_name(scene.ui.lang, index, choices));
 
         // A lane has no expectations, but its picture judges a system by the scenario's goals.
         if frame.system().is_some() {

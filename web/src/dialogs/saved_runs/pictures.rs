@@ -9,6 +9,7 @@ use crate::browser::save;
 use crate::state::Scene;
 use crate::state::saved::{SavedRun, store};
 use std::collections::{BTreeMap, VecDeque};
+use switchyard_api::link::RunLink;
 use switchyard_script_loader::preload_if_needed;
 use switchyard_view::library;
 use switchyard_view::still::{ExportRequest, FigureKind};
@@ -109,8 +110,15 @@ impl Thumbnails {
             Theme::Auto => browser::prefers_dark(),
             theme => theme == Theme::Dark,
         };
+        // A thumbnail has no room for the lanes of a race.
+        let run_fragment = match RunLink::decode(run) {
+            Ok(link) if !link.lanes.is_empty() => {
+                RunLink { lanes: Vec::new(), lane_sets: Vec::new(), ..link }.encode()
+            }
+            _ => run.to_owned(),
+        };
         let job = WorkerJob::Write(ExportRequest {
-            run_fragment: run.to_owned(),
+            run_fragment,
             format: FigureKind::Stage.key().to_owned(),
             lang: scene.ui.lang.tag().to_owned(),
             colour_scheme: if dark { "dark" } else { "light" }.to_owned(),

@@ -8,7 +8,7 @@ use crate::state::{Command, Scene};
 use crate::widgets::stylesheet::Stylesheet;
 use switchyard_view::library::{SCHEDULING_SANDBOX_KEY, builtin_index, opening_index};
 use switchyard_view::story::{
-    OPENING_STORY, PROTOCOL_STORIES, Progress, Reading, SCHEDULING_STORY,
+    OPENING_STORY, PROTOCOL_STORIES, Progress, Reading, Rehearsal, SCHEDULING_STORY,
 };
 use switchyard_view::text::Text;
 use yew::{Html, html};
@@ -16,16 +16,16 @@ use yew::{Html, html};
 const STYLESHEET: &str = include_str!("style.css");
 
 /// Renders the story, or an empty stage while it loads.
-pub fn story_page(scene: &Scene, reading: Option<&Reading>) -> Html {
+pub fn story_page(scene: &Scene, reading: Option<&Reading>, rehearsal: Option<&Rehearsal>) -> Html {
     html! {
         <>
             <Stylesheet text={STYLESHEET} />
-            { reading.map(|reading| contents(scene, reading)) }
+            { reading.map(|reading| contents(scene, reading, rehearsal)) }
         </>
     }
 }
 
-fn contents(scene: &Scene, reading: &Reading) -> Html {
+fn contents(scene: &Scene, reading: &Reading, rehearsal: Option<&Rehearsal>) -> Html {
     let lang = scene.ui.lang;
     let extra = scene.extras.protocol_rings(scene).or_else(|| scene.extras.system_picture(scene));
     let drawing = extra.unwrap_or_else(|| picture(scene));
@@ -51,14 +51,21 @@ fn contents(scene: &Scene, reading: &Reading) -> Html {
         html! { <p key={reading.shown_position()} class="story-say" data-testid="story-say">{ for sentence }</p> }
     };
 
+    // The author learns of a missing step wherever the story opens. The times are not for a course's
+    // page.
+    let is_authors_start = scene.ui.embed.is_none() && reading.shown_position() == 1;
+    let report = rehearsal.filter(|it| !it.is_complete() || is_authors_start);
+    let report = report.map(|it| it.describe(lang));
+    let has_ended = reading.progress() == Progress::Telling && reading.is_at_end();
+
     html! {
-        <main id="story" data-testid="story" data-step={reading.position().to_string()}>
+        <main id="story" data-testid="story" data-step={reading.position().to_string()} data-ended={has_ended.then_some("")}>
             <section class="stage" id="stage" data-testid="stage" aria-label={scene.translate(Text::Stage)} tabindex="-1">{ drawing }</section>
             <div class="story-text">{ telling }</div>
             { buttons(scene, reading) }
             <p class="unseen" role="status" data-testid="story-aloud">{ notice.clone().unwrap_or(spoken) }</p>
             <p class="unseen" role="status">{ if reading.is_narrated() { &*scene.announcement } else { "" } }</p>
-            { footer(scene, reading, notice) }
+            { footer(scene, reading, notice.or(report)) }
         </main>
     }
 }

@@ -139,10 +139,15 @@ impl RunPair<'_> {
 /// Draws a picture whose parts cannot be clicked, because inspectors show only the played run.
 /// Returns its height.
 fn draw_passive(svg: &mut SvgBuilder, draw: impl FnOnce(&mut SvgBuilder) -> f64) -> f64 {
-    let mut scratch = SvgBuilder::with_palette(Colour::variable);
-    let height = draw(&mut scratch);
+    // The picture is drawn with `svg` itself, which knows the colours of a page or of a still.
+    let earlier = svg.take_elements();
+    let height = draw(svg);
     let mut group = test_group("baseline").with("class", "baseline");
-    group.children = scratch.take_elements();
+    group.children = svg.take_elements();
+    for element in earlier {
+        svg.with_parent(element, |_| {});
+    }
+
     for child in &mut group.children {
         make_passive(child);
     }

@@ -1,9 +1,11 @@
 //! Export requests to the background worker, which renders a figure or a data file for a run
 //! encoded as a share link.
 
-use super::{FigureKind, FigureOptions, draw, draw_frame};
+use super::{FigureKind, FigureOptions, StepChoice, draw_frame, draw_race, draw_story};
 use crate::player::Player;
+use crate::race::LaneChoice;
 use crate::speed::Speed;
+use crate::story::Story;
 use crate::text::{Lang, Text};
 use base64::Engine as _;
 use base64::engine::general_purpose::STANDARD;
@@ -79,7 +81,9 @@ impl DataExport {
 /// code small.
 #[derive(Clone, Debug, PartialEq, Serialize, Deserialize)]
 pub struct ExportRequest {
-    /// The run and the time to export, encoded as the fragment of a share link.
+    /// The run and the time to export, encoded as the fragment of a share link. The figure of a
+    /// race shows all its lanes. A figure may also have the fragment of a story's step, which is
+    /// `story=LINK&step=NUMBER`.
     #[serde(rename = "run")]
     pub run_fragment: String,
     /// The export format: the key of a [`FigureKind`], or the extension of a [`DataExport`].
@@ -103,13 +107,24 @@ impl ExportRequest {
     /// # Errors
     /// Returns an error if the run cannot be opened or exported, or the format is unknown.
     pub fn render(self) -> Result<String, String> {
-        let (session, at) = self.open_session()?;
         if let Some(data) = DataExport::ALL.into_iter().find(|data| data.extension() == self.format)
         {
+            let (session, at) = open_at_start(self.decode()?)?;
             return export_data(data, &session, at, Lang::from_tag(&self.lang))
                 .map_err(|error| error.to_string());
         }
-        Ok(draw(&mut Player::from_session(session), at, &self.into_figure_options()?))
+
+        let request = self.figure_options()?;
+        if let Some(address) = self.run_fragment.strip_prefix("story=") {
+            let (link, step) = address.split_once("&step=").unwrap_or((address, ""));
+            let is_storyboard = request.kind == FigureKind::Storyboard;
+            let steps = if is_storyboard { StepChoice::All } else { StepChoice::parse(step)? };
+            return draw_story(Story::parse(link)?, steps, &request);
+        }
+
+        let (mut run, at) = self.open_run()?;
+        run.player.set_playing(false);
+        Ok(run.draw(at, &request))
     }
 
     /// Renders the figure at each of `times`, as the frames of a video clip. The run is simulated
@@ -118,29 +133,37 @@ impl ExportRequest {
     /// # Errors
     /// Returns an error if the run cannot be opened or the kind of figure is unknown.
     pub fn frames(self, times: Vec<Time>) -> Result<impl Iterator<Item = String>, String> {
-        let mut player = Player::from_session(self.open_session()?.0);
-        let request = self.into_figure_options()?;
+        let (mut run, _) = self.open_run()?;
+        let request = self.figure_options()?;
         // The player plays at the clip's speed, which decides whether messages have readable names.
         if let [first, second, ..] = times[..] {
             let frame_micros = MICROS_PER_SECOND / u64::from(CLIP_FRAME_RATE);
-            player.set_speed(Speed::for_playback_time(second.since(first), frame_micros));
+            run.player.set_speed(Speed::for_playback_time(second.since(first), frame_micros));
         }
-        Ok(times.into_iter().map(move |at| draw_frame(&mut player, at, &request)))
+        Ok(times.into_iter().map(move |at| run.draw(at, &request)))
     }
 
-    fn open_session(&self) -> Result<(Session, Time), String> {
-        let mut run_link =
-            RunLink::decode(&self.run_fragment).map_err(|error| error.to_string())?;
-        let link = &mut run_link;
-        link.tree = BranchTree::single_branch(link.inputs().to_vec());
-        // The fingerprint is a hash of the run at the link's time, but the session opens at the
-        // start.
-        link.fingerprint = None;
-        let at = std::mem::take(&mut link.at);
-        Ok((run_link.open().map_err(|problem| problem.to_string())?.0, at))
+    /// Opens the run with its race at the start, and returns it with the link's time.
+    fn open_run(&self) -> Result<(ExportedRun, Time), String> {
+        let mut run_link = self.decode()?;
+        let policies = std::mem::take(&mut run_link.lanes);
+        let overrides = std::mem::take(&mut run_link.lane_sets);
+        let (session, at) = open_at_start(run_link)?;
+        let lanes = LaneChoice::all_from_link(session.model(), policies, overrides)
+            .map_err(|error| error.to_string())?;
+
+        let mut player = Player::from_session(session);
+        if !lanes.is_empty() {
+            player.begin_race(&lanes).map_err(|error| error.to_string())?;
+        }
+        Ok((ExportedRun { player, lanes }, at))
     }
 
-    fn into_figure_options(self) -> Result<FigureOptions, String> {
+    fn decode(&self) -> Result<RunLink, String> {
+        RunLink::decode(&self.run_fragment).map_err(|error| error.to_string())
+    }
+
+    fn figure_options(&self) -> Result<FigureOptions, String> {
         let kind = FigureKind::ALL.into_iter().find(|kind| kind.key() == self.format);
         Ok(FigureOptions {
             kind: kind.ok_or_else(|| format!("there is no figure {:?}", self.format))?,
@@ -151,10 +174,36 @@ impl ExportRequest {
                 .unwrap_or_default(),
             width: self.width,
             caption: self.caption,
-            link: self.link,
+            link: self.link.clone(),
             ..FigureOptions::default()
         })
     }
+}
+
+/// A run that is drawn, with the competitors of its race if it has one.
+struct ExportedRun {
+    player: Player,
+    lanes: Vec<LaneChoice>,
+}
+
+impl ExportedRun {
+    fn draw(&mut self, at: Time, request: &FigureOptions) -> String {
+        // A storyboard has room for one run.
+        if self.lanes.is_empty() || request.kind == FigureKind::Storyboard {
+            draw_frame(&mut self.player, at, request)
+        } else {
+            draw_race(&mut self.player, &self.lanes, at, request)
+        }
+    }
+}
+
+/// Opens the current branch of `link` at its start, and returns it with the link's time.
+fn open_at_start(mut link: RunLink) -> Result<(Session, Time), String> {
+    link.tree = BranchTree::single_branch(link.inputs().to_vec());
+    // The fingerprint is a hash of the run at the link's time.
+    link.fingerprint = None;
+    let at = std::mem::take(&mut link.at);
+    Ok((link.open().map_err(|problem| problem.to_string())?.0, at))
 }
 
 /// The number of simulation steps per batch. Task names are collected after each batch, before the
@@ -225,6 +274,7 @@ fn run_in_batches<S: Sink>(
 #[cfg(test)]
 mod tests {
     use super::*;
+    use crate::still::draw;
 
     fn export_request(format: &str) -> ExportRequest {
         let mut session = Session::new(builtin::scenario("playground").unwrap()).unwrap();

@@ -1,16 +1,17 @@
-//! A storyboard: the cluster diagram at the key events of a run, each with its time and a caption.
+//! A storyboard: a grid of pictures of one run, each with its time and a caption.
 //!
-//! The events are chosen from the trace in rounds: the first of each kind of turning point, then
-//! the second, and so on until the storyboard is full. They are shown in chronological order. The
-//! choice is deterministic.
+//! A story brings its own steps. For any other run, key events are chosen from the trace in rounds:
+//! the first of each kind of turning point, then the second, and so on until the storyboard is full.
+//! They are shown in chronological order. The choice is deterministic.
 
+use super::STORYBOARD_FRAMES_MAX;
 use super::picture::{HEIGHT_MIN, draw_fitted};
+use super::sheet::Sheet;
 use super::text_fit::wrap;
 use crate::frame::Frame;
 use crate::numbers::format_time;
 use crate::pictures::{Canvas, Picture};
 use crate::player::Player;
-use crate::text::Lang;
 use crate::wording;
 use std::collections::BTreeSet;
 use switchyard_api::clock::Time;
@@ -27,7 +28,7 @@ const PADDING: f64 = 10.0;
 /// The factor by which each picture is reduced.
 const SCALE: f64 = 0.8;
 const PANEL_HEIGHT: f64 = SCALE * HEIGHT_MIN + 2.0 * PADDING;
-/// The height of a panel's caption.
+/// The space for a panel's caption of up to two lines.
 const CAPTION_HEIGHT: f64 = 56.0;
 /// The maximum number of events of one kind that are considered.
 const PER_KIND_MAX: usize = 32;
@@ -73,7 +74,7 @@ const FIRST_ROUTINE_RANK: usize = 13;
 
 /// Returns up to `max_count` key events of `trace` before `end`, in order. No two have the same
 /// time.
-pub fn key_events(trace: &Trace, end: Seq, max_count: usize) -> Vec<Seq> {
+fn key_events(trace: &Trace, end: Seq, max_count: usize) -> Vec<Seq> {
     let mut by_rank: [Vec<(Time, Seq)>; RANK_COUNT] = Default::default();
     for Event { seq, at, kind: event_kind, .. } in trace.until(end) {
         let Some(mut rank) = event_rank(event_kind) else { continue };
@@ -101,63 +102,87 @@ pub fn key_events(trace: &Trace, end: Seq, max_count: usize) -> Vec<Seq> {
     chosen.into_iter().collect()
 }
 
-/// Returns the caption of the panel for `event`.
-pub fn panel_caption(frame: &Frame, lang: Lang, event: Seq) -> String {
-    let session = frame.session();
-    session
-        .trace()
-        .get(event)
-        .map_or_else(String::new, |event| wording::sentence(frame, lang, event))
-}
+/// Adds a panel for each key event up to `end`. Leaves `player` at the last of them.
+pub fn draw_key_events(sheet: &mut Sheet, player: &mut Player, end: &Frame) {
+    let lang = sheet.request.lang;
+    let count = sheet.request.frames.clamp(1, STORYBOARD_FRAMES_MAX);
+    let events = key_events(end.session().trace(), end.view.next, count);
 
-/// Draws the panels and returns their total height. Leaves `player` at the last panel's event.
-pub fn draw(
-    svg: &mut SvgBuilder,
-    player: &mut Player,
-    lang: Lang,
-    width: f64,
-    events: &[Seq],
-) -> f64 {
-    let columns = if width < 700.0 {
-        1
-    } else if width < 1_400.0 {
-        2
-    } else {
-        3
-    };
-    let panel_width = (width - 2.0 * MARGIN - (columns - 1) as f64 * GAP) / columns as f64;
-    let row_top = |row: usize| MARGIN + row as f64 * (PANEL_HEIGHT + CAPTION_HEIGHT);
-    for (index, event) in events.iter().enumerate() {
-        player.session().borrow_mut().seek_to_event(*event);
-        let x = MARGIN + (index % columns) as f64 * (panel_width + GAP);
-        let area = Area::new(x, row_top(index / columns), panel_width, PANEL_HEIGHT);
-        draw_panel(svg, &player.frame(), lang, area, index + 1, *event);
+    let mut storyboard = Storyboard::new(sheet, TextStyle::new(12.0, Colour::MutedText), 2);
+    for seq in events {
+        player.session().borrow_mut().seek_to_event(seq);
+        let frame = player.frame();
+        let caption = (frame.session().trace().get(seq))
+            .map_or_else(String::new, |event| wording::sentence(&frame, lang, event));
+        storyboard.add_panel(frame.view.now, &caption, &|svg, area| {
+            let canvas = Canvas::new(&frame, lang, canvas_size(area));
+            draw_fitted(svg, Picture::of_kind(PictureKind::Cluster), &canvas, area);
+        });
     }
-    row_top(events.len().div_ceil(columns))
 }
 
-/// Draws the cluster in `area`, and below it the panel's `number`, its time and its `event`.
-fn draw_panel(
-    svg: &mut SvgBuilder,
-    frame: &Frame,
-    lang: Lang,
-    area: Area,
-    number: usize,
-    event: Seq,
-) {
-    svg.rect(area, 10.0, Style::fill(Colour::StageBackground).with_outline(Colour::Line, 1.0));
-    let inner = area.inset(PADDING, PADDING);
-    let canvas = Canvas::new(frame, lang, [inner.width / SCALE, HEIGHT_MIN]);
-    draw_fitted(svg, Picture::of_kind(PictureKind::Cluster), &canvas, inner);
+/// Returns the size at which a picture is laid out for the `area` of a panel.
+pub fn canvas_size(area: Area) -> [f64; 2] {
+    [area.width / SCALE, HEIGHT_MIN]
+}
 
-    let x = area.x;
-    let y = area.bottom() + 20.0;
-    svg.circle(x + 9.0, y - 4.0, 9.0, Style::fill(Colour::Text));
-    svg.text(x + 9.0, y, TextStyle::new(11.0, Colour::Panel).bold().centred(), &number.to_string());
-    svg.text(x + 26.0, y, TextStyle::new(12.0, Colour::Text).bold(), &format_time(frame.view.now));
-    let lines = wrap(&panel_caption(frame, lang, event), 12.0, area.width - 100.0, 2);
-    for (line, text) in lines.iter().enumerate() {
-        svg.text(x + 96.0, y + line as f64 * 16.0, TextStyle::new(12.0, Colour::MutedText), text);
+/// A grid of panels that fills a sheet row by row.
+pub struct Storyboard<'a> {
+    sheet: &'a mut Sheet,
+    caption_style: TextStyle,
+    caption_lines_max: usize,
+    panel_count: usize,
+    /// The y of the upper edge of the last row.
+    row_top: f64,
+}
+
+impl<'a> Storyboard<'a> {
+    /// Begins a storyboard on the empty `sheet`.
+    pub fn new(sheet: &'a mut Sheet, caption_style: TextStyle, caption_lines_max: usize) -> Self {
+        sheet.bottom = MARGIN;
+        Self { sheet, caption_style, caption_lines_max, panel_count: 0, row_top: MARGIN }
+    }
+
+    /// Adds a panel that `draw` fills, and below it its number, its time and its `caption`.
+    pub fn add_panel(&mut self, at: Time, caption: &str, draw: &dyn Fn(&mut SvgBuilder, Area)) {
+        let area = self.next_area();
+        self.panel_count += 1;
+        let Sheet { svg, bottom, transcript, .. } = self.sheet;
+        svg.rect(area, 10.0, Style::fill(Colour::StageBackground).with_outline(Colour::Line, 1.0));
+        draw(svg, area.inset(PADDING, PADDING));
+
+        let (x, y) = (area.x, area.bottom() + 20.0);
+        let (number, time) = (self.panel_count.to_string(), format_time(at));
+        svg.circle(x + 9.0, y - 4.0, 9.0, Style::fill(Colour::Text));
+        svg.text(x + 9.0, y, TextStyle::new(11.0, Colour::Panel).bold().centred(), &number);
+        svg.text(x + 26.0, y, TextStyle::new(12.0, Colour::Text).bold(), &time);
+
+        let style = self.caption_style;
+        let line_height = style.size + 4.0;
+        let lines = wrap(caption, style.size, area.width - 100.0, self.caption_lines_max);
+        for (line, text) in lines.iter().enumerate() {
+            svg.text(x + 96.0, y + line as f64 * line_height, style, text);
+        }
+        let further_lines = lines.len().saturating_sub(2) as f64;
+        *bottom = bottom.max(area.bottom() + CAPTION_HEIGHT + further_lines * line_height);
+        transcript.push(format!("{time} {caption}"));
+    }
+
+    /// Returns the area of the next panel, in a new row if the last one is full.
+    fn next_area(&mut self) -> Area {
+        let columns = match self.sheet.width {
+            ..700.0 => 1,
+            ..1_400.0 => 2,
+            _ => 3,
+        };
+        let column = self.panel_count % columns;
+        if column == 0 {
+            self.row_top = self.sheet.bottom;
+        }
+
+        let gaps = (columns - 1) as f64 * GAP;
+        let width = (self.sheet.width - 2.0 * MARGIN - gaps) / columns as f64;
+        Area::new(MARGIN + column as f64 * (width + GAP), self.row_top, width, PANEL_HEIGHT)
     }
 }
 

@@ -1,60 +1,42 @@
 //! The transcript (text alternative) of a figure, which is a static picture of a run.
 
-use super::{FigureKind, FigureOptions, charts, protocols, storyboard};
+use super::{FigureKind, charts, protocols};
 use crate::chart::gantt::visible_spans;
 use crate::frame::Frame;
 use crate::layout::card::{describe_worker, workers_in_service};
 use crate::numbers::format_time;
-use crate::player::Player;
 use crate::text::{Lang, Text};
 use crate::wording;
-use switchyard_api::ids::Seq;
 use switchyard_api::trace::EventKind;
 
 /// The maximum number of items of one kind that are listed.
 const ITEMS_MAX: usize = 24;
 
-/// Returns the figure's transcript, which begins with `caption`.
-pub fn transcript(
-    player: &mut Player,
-    frame: &Frame,
-    request: &FigureOptions,
-    events: &[Seq],
-    caption: String,
-) -> String {
-    let lang = request.lang;
-    let mut sentences = vec![caption];
-    // The protocol rules that the scenario breaks on purpose.
-    sentences.extend(super::broken_rules(frame, lang));
-
-    match request.kind {
-        FigureKind::Stage | FigureKind::TopicPicture => match request.kind.picture(frame) {
+/// Describes the figure of this `kind` that shows `frame`.
+pub fn describe(frame: &Frame, kind: FigureKind, lang: Lang) -> Vec<String> {
+    match kind {
+        FigureKind::Stage | FigureKind::TopicPicture => match kind.picture(frame) {
             Some(picture) => {
-                sentences.extend((picture.describe)(frame, lang));
-                if request.kind == FigureKind::Stage {
+                let mut sentences = (picture.describe)(frame, lang);
+                if kind == FigureKind::Stage {
                     sentences.extend(describe_workers_and_messages(frame, lang));
                 }
+                sentences
             }
-            None => sentences.extend(protocols::describe(&frame.protocol_frames, lang)),
+            None => protocols::describe(&frame.protocol_frames, lang),
         },
         // The space-time diagram.
-        FigureKind::Lanes => sentences.extend(describe_latest_events(frame, lang)),
-        FigureKind::Gantt => sentences.extend(describe_bars(frame, lang)),
-        FigureKind::Log => sentences.extend(describe_logs(frame, lang)),
-        FigureKind::Charts => sentences.extend(charts::describe(frame, lang)),
-        FigureKind::Storyboard => {
-            for event in events {
-                player.session().borrow_mut().seek_to_event(*event);
-                let frame = player.frame();
-                sentences.push(format!(
-                    "{} {}",
-                    format_time(frame.view.now),
-                    storyboard::panel_caption(&frame, lang, *event)
-                ));
-            }
-        }
+        FigureKind::Lanes => describe_latest_events(frame, lang),
+        FigureKind::Gantt => describe_bars(frame, lang),
+        FigureKind::Log => describe_logs(frame, lang),
+        FigureKind::Charts => charts::describe(frame, lang),
+        // Each panel of a storyboard describes itself.
+        FigureKind::Storyboard => Vec::new(),
     }
+}
 
+/// Joins `sentences` into a transcript, and ends each with a full stop unless it has one.
+pub fn join(sentences: &[String], lang: Lang) -> String {
     let full_stop = lang.translate(Text::FullStop);
     let sentence = |text: &String| {
         if text.ends_with(['.', '。', '?', '？', '!', '！']) {

@@ -153,6 +153,11 @@ impl Reading {
         self.position() + usize::from(self.progress == Progress::Playing)
     }
 
+    /// Returns the [`Self::shown_position`], unless the reader has changed the run.
+    pub fn undisturbed_position(&self) -> Option<usize> {
+        (!self.is_on_branch()).then(|| self.shown_position())
+    }
+
     /// Returns whether the last step has been reached.
     pub fn is_at_end(&self) -> bool {
         self.position() == self.story.steps.len()

@@ -1,8 +1,10 @@
-//! The name of the policy that an input (an action applied to a running simulation) sets.
+//! The names of the policy that an input sets, and of the lanes of a race.
 
+use crate::race::{LaneChoice, lane_letter};
 use crate::text::{Lang, Text, policy_name};
 use switchyard_api::policy::{Family, Policy};
 use switchyard_api::scenario::Input;
+use switchyard_api::script::Role;
 
 /// Returns the display name of the policy, or list of policies, that `input` sets.
 pub fn policy_name_of_input(lang: Lang, input: &Input) -> String {
@@ -43,4 +45,36 @@ pub fn policy_name_of_input(lang: Lang, input: &Input) -> String {
     } else {
         lang.join_with_and(&names)
     }
+}
+
+/// Returns a label that lists the lane's overrides and the policies in which it differs from the
+/// first lane. For the first lane, lists the policies in which all other lanes differ from it.
+pub fn differing_policies(lang: Lang, index: usize, choices: &[LaneChoice]) -> String {
+    let others = if index == 0 { &choices[1..] } else { &choices[..1] };
+    let differing = choices[index]
+        .policies
+        .inputs()
+        .filter(|input| others.iter().all(|other| other.policies.is_changed_by(input)));
+    let format_override = |(path, value): &(String, String)| {
+        format!("{}: {value}", path.rsplit('.').next().unwrap_or(path))
+    };
+    let mut names: Vec<_> = differing
+        .map(|input| policy_name_of_input(lang, &input))
+        .chain(choices[index].overrides.iter().map(format_override))
+        .collect();
+    let has_autoscaler_script = choices[index].policies.script(Role::Autoscaler).is_some();
+    if has_autoscaler_script {
+        names.push(lang.translate(Text::ScriptYours).to_owned());
+    }
+    if names.is_empty() {
+        lang.translate(Text::Unchanged).to_owned()
+    } else {
+        lang.join_with_and(&names)
+    }
+}
+
+/// Returns the name of the lane at `index` in a figure, such as "Lane B: Shortest job first".
+pub fn lane_name(lang: Lang, index: usize, choices: &[LaneChoice]) -> String {
+    let name = lane_letter(index).to_string();
+    lang.translate_with(Text::ExportLaneName, &[&name, &differing_policies(lang, index, choices)])
 }
