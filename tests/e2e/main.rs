@@ -51,6 +51,7 @@ mod elastic; // Autoscaling.
 mod embed;
 mod snippet;
 mod variants; // The control and the numbers of an embedded figure.
+mod stills;
 mod converters;
 mod exercises;
 mod splice; // Scores and states in an online textbook.
