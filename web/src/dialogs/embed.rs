@@ -25,11 +25,11 @@ use switchyard_view::embed::snippet::{INLINE_PICTURE_CHARS_MAX, Snippet, Snippet
 use switchyard_view::embed::variants::Variants;
 use switchyard_view::embed::{EmbedOptions, VALUE_BYTES_MAX};
 use switchyard_view::embed_layout::EmbedLayout;
+use switchyard_view::embed_still::EmbeddedStillRequest;
 use switchyard_view::numbers::format_time;
 use switchyard_view::panel::Tab;
 use switchyard_view::share;
 use switchyard_view::speed::Speed;
-use switchyard_view::still::{ColourScheme, ExportRequest};
 use switchyard_view::story::Story;
 use switchyard_view::text::{Lang, Text};
 use switchyard_view::theme::Theme;
@@ -166,8 +166,6 @@ pub struct EmbedDialog {
     variant_form: Option<VariantForm>,
     /// The variants that the form describes, or the reason why they are invalid.
     variants: Result<Option<Variants>, Message>,
-    /// The link of the run with the knob's first value, if there is a knob.
-    first_variant_link: Option<String>,
     autoplay: bool,
     /// The playground's playback speed, unless it is automatic.
     speed: Option<Speed>,
@@ -252,7 +250,6 @@ impl Component for EmbedDialog {
             },
             variant_form: None,
             variants: Ok(None),
-            first_variant_link: None,
             autoplay: false,
             speed: (!scene.frame.is_speed_auto).then_some(scene.frame.chosen_speed),
             theme,
@@ -458,17 +455,24 @@ impl EmbedDialog {
         self.is_preview_running = !matches!(edit, VariantEdit::Values(_) | VariantEdit::Label(_));
         form.apply(edit, cx.props());
 
-        let old_link = self.first_variant_link.clone();
+        let old_overrides = self.first_overrides().to_vec();
         self.read_variants();
-        if self.first_variant_link != old_link {
+        if self.first_overrides() != old_overrides {
             self.request_picture(cx);
+        }
+    }
+
+    /// Returns the settings that the knob's first value replaces, which the still shows.
+    fn first_overrides(&self) -> &[(String, String)] {
+        match &self.variants {
+            Ok(Some(variants)) => &variants.list()[0].overrides,
+            _ => &[],
         }
     }
 
     /// Reads the form as the figure will read its attributes.
     fn read_variants(&mut self) {
         self.variants = Ok(None);
-        self.first_variant_link = None;
         let parameters =
             self.variant_form.as_ref().map(VariantForm::parameters).unwrap_or_default();
         if parameters.is_empty() {
@@ -477,13 +481,7 @@ impl EmbedDialog {
 
         let options = self.inline_options();
         self.variants = Variants::parse(parameters, options.at).and_then(|variants| {
-            let scenario = options.variant_scenarios(&variants)?.swap_remove(0);
-            if variants.control().is_some() {
-                let link = RunLink::decode(self.run_link()).map_err(|error| error.0)?;
-                let RunLink { at, lanes, lane_sets, .. } = link;
-                let first = RunLink { at, lanes, lane_sets, ..RunLink::from_scenario(scenario) };
-                self.first_variant_link = Some(first.encode());
-            }
+            options.variant_scenarios(&variants)?;
             Ok(Some(variants))
         });
     }
@@ -537,7 +535,7 @@ impl EmbedDialog {
     /// built-in scenarios together with the gallery, which a build by Trunk lacks.
     fn has_still_on_site(&self) -> bool {
         self.builtin_key.is_some()
-            && self.first_variant_link.is_none()
+            && self.first_overrides().is_empty()
             && switchyard_browser::query_element("script[data-gallery]").is_some()
     }
 
@@ -594,16 +592,11 @@ impl EmbedDialog {
     /// Requests a still picture with the chosen options from the worker, which is fetched on first
     /// use.
     fn request_picture(&mut self, cx: &Context<Self>) {
-        let colour_scheme =
-            if self.theme == Some(Theme::Dark) { ColourScheme::Dark } else { ColourScheme::Light };
-        let job = WorkerJob::Write(ExportRequest {
-            run_fragment: self.first_variant_link.as_deref().unwrap_or(self.run_link()).to_owned(),
-            format: self.layout.figure_kind().key().to_owned(),
-            lang: self.lang.unwrap_or(cx.props().ui.lang).tag().to_owned(),
-            colour_scheme: colour_scheme.class_name().to_owned(),
-            width: 960,
-            caption: true,
-            link: None,
+        let attributes = self.inline_options().params().into_iter();
+        let job = WorkerJob::Still(EmbeddedStillRequest {
+            attributes: attributes.map(|(name, value)| (name.to_owned(), value)).collect(),
+            step: String::new(),
+            lang: cx.props().ui.lang.tag().to_owned(),
         });
         match BackgroundWorker::start_or_send(
             &mut self.worker,

@@ -106,7 +106,8 @@ pub fn draw_embedded(
 /// says more on paper than an empty start. A long run and an exercise are shown as they open.
 fn moment(options: &EmbedOptions, player: &mut Player) -> Time {
     let opening = player.target_time();
-    if let Some(at) = options.at {
+    let first_step = options.variants.as_ref().and_then(|variants| variants.list()[0].at);
+    if let Some(at) = options.at.or(first_step) {
         return at;
     }
     if options.exercise.is_some() || link::is_link(&options.scenario) && opening > Time::ZERO {

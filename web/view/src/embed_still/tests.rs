@@ -58,6 +58,10 @@ fn a_still_shows_the_chosen_moment_or_else_the_end() {
     let jobs = ("scenario", JOBS);
     assert_eq!(title_at(&[jobs, ("views", "gantt"), ("at", "4s")]), "Five jobs · Gantt · 0:04.000");
     assert_eq!(title_at(&[jobs, ("views", "subject")]), "Five jobs · Picture · 0:25.000");
+    let steps = [jobs, ("views", "gantt"), ("steps", "3s | 9s"), ("says", "A runs. | Still.")];
+    assert_eq!(title_at(&steps), "Five jobs · Gantt · 0:03.000");
+    let knob = [jobs, ("knob", "workload.0.tasks.0.work"), ("values", "1s | 10s")];
+    assert!(title_at(&knob).ends_with("0:16.000"));
 
     let scenario = Scenario::parse(JOBS).unwrap();
     let link = RunLink { at: Time(7_000_000), ..RunLink::from_scenario(scenario) }.encode();
