@@ -4,7 +4,6 @@
 mod sweep;
 
 pub use sweep::{SweepPlan, SweepStatus};
-pub use switchyard_view::wording::policy::differing_policies;
 
 use std::collections::BTreeMap;
 use switchyard_api::scenario::{Binding, Input};

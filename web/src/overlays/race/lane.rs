@@ -4,7 +4,7 @@
 use crate::browser;
 use crate::inspector::policies::PolicyChooser;
 use crate::inspector::resilience::ResilienceForm;
-use crate::state::race::{LaneRequest, RaceRequest, differing_policies};
+use crate::state::race::{LaneRequest, RaceRequest};
 use crate::state::{Command, Scene, filter_callback};
 use crate::widgets::icons::icon;
 use switchyard_api::race::{TaskTransition, WorkCounts, WorkerAction};
@@ -17,6 +17,7 @@ use switchyard_view::numbers::{format_decimal, format_time};
 use switchyard_view::race::{LaneChoice, lane_letter};
 use switchyard_view::script::{describe_script_halt, scripted_role};
 use switchyard_view::text::Text;
+use switchyard_view::wording::policy::differing_policies;
 use yew::{Callback, Event, Html, html};
 
 /// Renders the lane's letter and the names of its policies.

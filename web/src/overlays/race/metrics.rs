@@ -3,7 +3,6 @@
 
 use super::lane::letter_class;
 use crate::state::Scene;
-use crate::state::race::differing_policies;
 use crate::widgets::glossary::glossary_term;
 use switchyard_api::race::{self, BetterDirection, Estimate, RACE_METRICS, Unit, WorkCounts};
 use switchyard_view::frame::LaneSnapshot;
@@ -14,6 +13,7 @@ use switchyard_view::wording::metrics::{
     BATCH_METRICS, DEFAULT_METRICS, DISK_METRICS, ELASTIC_METRICS, RESILIENCE_METRICS,
     TURNAROUND_MEAN_KEY, format_value,
 };
+use switchyard_view::wording::policy::differing_policies;
 use yew::{Html, classes, html};
 
 /// Metrics and their verdict texts in order of priority, for races that do not show mean
