@@ -1,10 +1,11 @@
 //! The embed dialog: options, a live preview, the snippet, and download sizes.
 
 mod choices;
+mod picture;
 mod variants;
 mod view;
 
-use crate::background::{BackgroundWorker, WorkerJob, WorkerMessage};
+use crate::background::{BackgroundWorker, WorkerMessage};
 use crate::browser::save;
 use crate::state::share::link_of_frame;
 use crate::state::{Overlay, Scene};
@@ -14,6 +15,7 @@ use crate::{browser, page_url, panels};
 use choices::PageChoices;
 use gloo_events::EventListener;
 use js_sys::Reflect;
+use picture::{PICTURE_FILE, PictureLocation};
 use std::rc::Rc;
 use switchyard_api::builtin;
 use switchyard_api::clock::Time;
@@ -21,11 +23,10 @@ use switchyard_api::link::RunLink;
 use switchyard_api::scenario::from_text;
 use switchyard_text::Message;
 use switchyard_view::embed::offline::{OfflinePage, TEMPLATE_PATH};
-use switchyard_view::embed::snippet::{INLINE_PICTURE_CHARS_MAX, Snippet, SnippetForm, data_url};
+use switchyard_view::embed::snippet::{Snippet, SnippetForm};
 use switchyard_view::embed::variants::Variants;
 use switchyard_view::embed::{EmbedOptions, VALUE_BYTES_MAX};
 use switchyard_view::embed_layout::EmbedLayout;
-use switchyard_view::embed_still::EmbeddedStillRequest;
 use switchyard_view::numbers::format_time;
 use switchyard_view::panel::Tab;
 use switchyard_view::share;
@@ -43,32 +44,8 @@ use yew::{Component, Context, Html, html};
 const PREVIEW_WIDTHS: [Option<u32>; 3] = [Some(360), Some(720), None];
 /// The heights that the user may choose, in CSS pixels. The custom element accepts the same range.
 const HEIGHT_RANGE: std::ops::RangeInclusive<u32> = 120..=4_000;
-/// File name of the still picture when it is stored next to the host page.
-const PICTURE_FILE: &str = "switchyard-figure.svg";
 /// File name of the run when it is stored next to the host page.
 const RUN_FILE: &str = "switchyard-figure.txt";
-
-/// The location of the still picture that is shown before the embedded player starts.
-#[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum PictureLocation {
-    /// The Switchyard site, which hosts a picture of each built-in scenario. Many learning
-    /// management systems accept no other location.
-    Site,
-    /// A `data:` URL in the snippet.
-    Inline,
-    /// A file next to the host page.
-    File,
-}
-
-impl PictureLocation {
-    fn key(self) -> &'static str {
-        match self {
-            Self::Site => "site",
-            Self::Inline => "inline",
-            Self::File => "file",
-        }
-    }
-}
 
 /// Download sizes for a visitor of the host page, in bytes as a static host sends them. The build
 /// writes them to `embed/sizes.json`.
@@ -462,14 +439,6 @@ impl EmbedDialog {
         }
     }
 
-    /// Returns the settings that the knob's first value replaces, which the still shows.
-    fn first_overrides(&self) -> &[(String, String)] {
-        match &self.variants {
-            Ok(Some(variants)) => &variants.list()[0].overrides,
-            _ => &[],
-        }
-    }
-
     /// Reads the form as the figure will read its attributes.
     fn read_variants(&mut self) {
         self.variants = Ok(None);
@@ -531,46 +500,6 @@ impl EmbedDialog {
         }
     }
 
-    /// Returns whether the site has a still picture of the run. The generator writes those of the
-    /// built-in scenarios together with the gallery, which a build by Trunk lacks.
-    fn has_still_on_site(&self) -> bool {
-        self.builtin_key.is_some()
-            && self.first_overrides().is_empty()
-            && switchyard_browser::query_element("script[data-gallery]").is_some()
-    }
-
-    /// Returns the available locations for the still picture.
-    fn locations(&self) -> Vec<PictureLocation> {
-        let site = self.has_still_on_site().then_some(PictureLocation::Site);
-        site.into_iter().chain([PictureLocation::Inline, PictureLocation::File]).collect()
-    }
-
-    fn location(&self) -> PictureLocation {
-        // Base64 turns 3 bytes into 4.
-        let fits_inline =
-            || self.svg.as_ref().is_some_and(|svg| svg.len() < INLINE_PICTURE_CHARS_MAX * 3 / 4);
-        match self.location {
-            Some(chosen) if self.locations().contains(&chosen) => chosen,
-            _ if self.has_still_on_site() => PictureLocation::Site,
-            _ if fits_inline() => PictureLocation::Inline,
-            _ => PictureLocation::File,
-        }
-    }
-
-    /// Returns the URL of the still picture for use in the snippet.
-    fn picture_url(&self) -> String {
-        match (self.location(), self.builtin_key, &self.svg) {
-            (PictureLocation::Site, Some(key), _) if self.layout.starts_with_picture => {
-                format!("{}embed/stills/{key}.subject.svg", page_url::site_root_url())
-            }
-            (PictureLocation::Site, Some(key), _) => {
-                format!("{}embed/stills/{key}.svg", page_url::site_root_url())
-            }
-            (PictureLocation::Inline, _, Some(svg)) => data_url(svg),
-            _ => PICTURE_FILE.to_owned(),
-        }
-    }
-
     /// Returns the snippet, or nothing while the knob is invalid.
     fn markup(&self, lang: Lang) -> String {
         if self.variants.is_err() {
@@ -587,48 +516,6 @@ impl EmbedDialog {
             start_label: self.lang.unwrap_or(lang).translate(Text::EmbedDialogWithoutScript),
         };
         snippet.markup()
-    }
-
-    /// Requests a still picture with the chosen options from the worker, which is fetched on first
-    /// use.
-    fn request_picture(&mut self, cx: &Context<Self>) {
-        let attributes = self.inline_options().params().into_iter();
-        let job = WorkerJob::Still(EmbeddedStillRequest {
-            attributes: attributes.map(|(name, value)| (name.to_owned(), value)).collect(),
-            step: String::new(),
-            lang: cx.props().ui.lang.tag().to_owned(),
-        });
-        match BackgroundWorker::start_or_send(
-            &mut self.worker,
-            &job,
-            &cx.link().callback(Msg::FromWorker),
-        ) {
-            Ok(()) => self.pending_count += 1,
-            Err(error) => self.error = Some(error),
-        }
-    }
-
-    fn on_worker_message(&mut self, message: WorkerMessage) {
-        match message {
-            WorkerMessage::Written(svg) => {
-                self.pending_count = self.pending_count.saturating_sub(1);
-                // Only the most recently requested picture is up to date.
-                if self.pending_count == 0 {
-                    self.svg = Some(svg.into());
-                }
-            }
-            WorkerMessage::Failed(error) => {
-                // A failed worker may have terminated, so let the next request start a new one.
-                self.pending_count = 0;
-                self.worker = None;
-                self.error = Some(error);
-            }
-            WorkerMessage::Ready
-            | WorkerMessage::Progress(..)
-            | WorkerMessage::Tried(..)
-            | WorkerMessage::Confirmed(_)
-            | WorkerMessage::Done(_) => {}
-        }
     }
 
     fn copy(&self, cx: &Context<Self>) {
