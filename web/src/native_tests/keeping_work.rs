@@ -166,7 +166,7 @@ fn a_student_whom_the_address_no_longer_names_is_forgotten() {
 
 #[test]
 fn a_brief_behind_another_mode_follows_a_second_tab() {
-    let url = "play/?exercise=design-headroom";
+    let url = "play/?exercise=design-backlog";
     let mut browser = Browser::open(url);
     browser.send(Command::OwnRaft(RaftAddress::Draft(None)));
     browser.open_tab(url);
@@ -213,7 +213,7 @@ fn a_raft_that_the_browser_refuses_lasts_as_long_as_the_tab() {
 #[test]
 fn a_second_tab_follows_the_first() {
     let cases = [
-        (Kind::Design, "play/?exercise=design-headroom"),
+        (Kind::Design, "play/?exercise=design-backlog"),
         (Kind::Script, "play/?exercise=write-shortest"),
         (Kind::Story, "play/"),
     ];
