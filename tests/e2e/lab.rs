@@ -141,7 +141,9 @@ async fn a_dropped_history_is_judged_read_by_keyboard_edited_and_shared() -> Res
         page.expect_text("headline", &[&verdict]).await?;
 
         click(page, "edit").await?;
+        ensure!(page.text("share-lacks-edit").await?.is_none());
         page.fill("editor", &STALE_READ_HISTORY.edited("20,30", "soon,30")).await?;
+        page.expect_text("share-lacks-edit", &["not in the link"]).await?;
         click(page, "run").await?;
         page.expect_text("editor-error", &["line 2"]).await?;
         page.expect_text("wrong-line", &["2"]).await?;

@@ -17,13 +17,16 @@ pub struct Props {
     pub save_figure: Option<Callback<MouseEvent>>,
     /// Saves the input's text.
     pub save_text: Callback<MouseEvent>,
+    /// Whether the editor has a text that has not been run, and so is in nothing that is shared.
+    pub lacks_edit: bool,
     /// The language of the labels.
     pub language: Language,
 }
 
 /// Renders the share buttons and the embed snippet.
 #[component]
-pub fn Share(Props { address, snippet, save_figure, save_text, language }: &Props) -> Html {
+pub fn Share(props: &Props) -> Html {
+    let Props { address, snippet, save_figure, save_text, lacks_edit, language } = props;
     // The text of the last copy attempt, and whether it succeeded.
     let copied = use_state_eq(|| None::<(String, bool)>);
     let copy = |text: &String| {
@@ -58,6 +61,13 @@ pub fn Share(Props { address, snippet, save_figure, save_text, language }: &Prop
     html! {
         <section aria-labelledby="share-title">
             <h2 id="share-title">{ translate!(language, "Share", "分享") }</h2>
+            if *lacks_edit {
+                <p data-testid="share-lacks-edit">{ translate!(
+                    language,
+                    "Your edit has not been run, so it is not in the link or the files. Run it first to share it.",
+                    "你的修改还没有运行，因此不在链接和文件里。要分享它，请先运行。"
+                ) }</p>
+            }
             <p class="row">
                 if let Some(address) = address {
                     <button data-testid="copy-link" onclick={copy(address)}>{ translate!(language, "Copy link", "复制链接") }</button>

@@ -61,7 +61,8 @@ pub fn level_command(event: &KeyboardEvent) -> Option<Command> {
         return None;
     }
     match (event.ctrl_key() || event.meta_key(), &*event.key()) {
-        (true, "z") | (false, "Backspace") => Some(Command::Undo),
+        (true, "z") if !event.shift_key() => Some(Command::Undo),
+        (false, "Backspace") => Some(Command::Undo),
         // A key that is held down must not deal one task after another.
         (false, key) if !event.repeat() => {
             let symbol = key.parse().ok().filter(char::is_ascii_alphanumeric)?;

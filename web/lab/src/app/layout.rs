@@ -250,7 +250,8 @@ impl Lab {
         let save_figure =
             displayed.drawing.as_ref().map(|_| cx.link().callback(|_| Message::SaveFigure));
         let save_text = cx.link().callback(|_| Message::SaveText);
-        html! { <Share address={self.current_url()} {snippet} {save_figure} {save_text} language={self.language} /> }
+        let lacks_edit = self.drafts.typed().is_some_and(|text| text != self.input_text());
+        html! { <Share address={self.current_url()} {snippet} {save_figure} {save_text} {lacks_edit} language={self.language} /> }
     }
 
     fn file_formats_help(&self) -> Html {
