@@ -70,6 +70,8 @@ async fn a_snippet_out_of_the_dialog_runs_in_a_page_of_another_origin() -> Resul
         page.expect_text("embed-local", &["your own computer"]).await?;
         page.select_option("embed-panel", "lanes").await?;
         page.select_option("embed-theme", "dark").await?;
+        // A picture with a panel is large, and would be a file beside the host page.
+        page.select_option("embed-picture", "inline").await?;
         wait_for_preview(page).await?;
         // The dialog offers a live preview with the same options, served from this site.
         page.click("embed-run").await?;
