@@ -96,7 +96,6 @@ async fn the_table_of_jobs_saves_its_chart_and_a_race_that_of_a_lane() -> Result
         page.load("play/#jobs").await?;
         page.click("jobs-picture").await?;
         let _: bool = page.evaluate(RECORD_DOWNLOADS, vec![]).await?;
-        page.find("export-preview").await?;
         wait_for_preview(page).await?;
         let (file, _, _, svg) = download(page, "save-svg").await?;
         ensure!(file == "switchyard-srtf-gantt-0-28.000.svg", "{file}");
@@ -190,9 +189,5 @@ async fn expect_files_of(program: &Path, flags: &[&str], page: &Page) -> Result<
 
 /// Waits until the preview reflects the latest selection.
 async fn wait_for_preview(page: &Page) -> Result<()> {
-    let busy = "return document.querySelector(\"[data-testid='export-preview']\").getAttribute('aria-busy')";
-    let poll = async || {
-        Ok((page.evaluate::<String>(busy, vec![json!(null)]).await? == "false").then_some(()))
-    };
-    page.wait_for("the figure", poll).await
+    page.wait_for_js("the figure", "one('[data-testid=export-preview][aria-busy=false]')").await
 }

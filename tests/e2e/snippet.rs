@@ -47,12 +47,7 @@ pub async fn open_embed_dialog(page: &Page) -> Result<()> {
 }
 
 pub async fn wait_for_preview(page: &Page) -> Result<()> {
-    let is_ready_script = "return document.querySelector('[data-testid=embed-preview]').getAttribute('aria-busy') === 'false'
-        && !!document.querySelector('[data-testid=embed-preview] > *')";
-    page.wait_for("the picture", async || {
-        Ok(page.evaluate::<bool>(is_ready_script, vec![]).await?.then_some(()))
-    })
-    .await
+    page.wait_for_js("the picture", "one('[data-testid=embed-preview][aria-busy=false] > *')").await
 }
 
 pub async fn snippet(page: &Page) -> Result<String> {
